@@ -3,7 +3,7 @@ import { PrismaPg } from "@prisma/adapter-pg"
 import type { Pool } from "pg"
 import { Prisma, PrismaClient } from "@/lib/generated/prisma/client"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
-import { breakdownOf } from "./db-errors"
+import { breakdownOf, isDeadlock } from "./db-errors"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
 import { patient } from "./patient"
@@ -59,13 +59,13 @@ class RefusedInTransaction extends Error {
   }
 }
 
-/** How often work is begun when the connection ends in the middle of it. */
+/** How often work is begun when the database ends it in the middle. */
 const TRIES = 3
 
 /**
  * Runs `work` in one transaction. An accepted outcome commits. A refusal rolls back and is returned. An exception rolls
- * back and is rethrown. When the connection ends before the database was told to commit, the work is done again, so it must
- * keep nothing outside the transaction. When it ends while committing, PerhapsSaved is thrown.
+ * back and is rethrown. When the database breaks a deadlock, or the connection ends before it was told to commit, the work is
+ * done again, so it must keep nothing outside the transaction. When the connection ends while committing, PerhapsSaved is thrown.
  */
 export async function inTransaction<O extends Outcome<unknown>>(
   work: (tx: Tx) => Promise<O>,
@@ -95,6 +95,7 @@ export async function inTransaction<O extends Outcome<unknown>>(
 
 /** Whether the work has to be done again because nothing of it was saved. */
 function mayRepeat(error: unknown, at: string): boolean {
+  if (isDeadlock(error)) return true
   const breakdown = breakdownOf(error)
   if (breakdown === "lost" && at === "committing") throw new PerhapsSaved(reasonOf(error))
   return at !== "before" && (breakdown === "lost" || breakdown === "away")

@@ -15,6 +15,8 @@ const underWay = new AsyncLocalStorage<{ tx: Tx; rooms: Set<string> }>()
  * Every change of room holds runs in this transaction. Before it commits, it settles the rooms that were locked with
  * lockRooms: contested holds get a room that has become free. A nested call joins the outer transaction (decision 014).
  *
+ * Locks are taken in one order: venues, events, rooms, then the rows of holds.
+ *
  * When the database refuses an overlap or breaks a deadlock, the work is retried; it then sees the other hold and can
  * name it. If all tries fail, the refusal comes from `holder`, else from the database's error, else it is
  * `room_contended`.

@@ -4,7 +4,7 @@ import { roomTaken } from "@/lib/ledger/rules/room-taken"
 import type { HoldRefusal } from "@/lib/ledger/schema"
 import { lockRooms } from "@/lib/ledger/store/transaction"
 import type { Tx } from "@/lib/platform/db"
-import { type RoomHold, roomHolds } from "../rules/holds"
+import { type RoomHold, type RoomMargins, roomHolds } from "../rules/holds"
 import { resolveNumbers } from "../rules/resolve"
 import { indexRoster } from "../rules/roster-index"
 import { meetingTree } from "../rules/tree"
@@ -57,6 +57,37 @@ async function peopleLookup({ meetings, roster }: Opened): Promise<(id: string) 
 const sameHold = (row: Row, hold: RoomHold): boolean =>
   row.subjectId === hold.roomId && row.from === hold.from && row.to === hold.to
 
+/** In these rooms: stored holds that no meeting needs, those with a new title, and the holds that are missing. */
+async function outdatedHolds(
+  tx: Tx,
+  opened: Opened,
+  rooms: readonly RoomMargins[],
+): Promise<{ gone: Row[]; renamed: Row[]; fresh: RoomHold[] }> {
+  const roomIds = new Set(rooms.map(({ id }) => id))
+  const titles = titlesOf(opened)
+  const holds = roomHolds(opened.meetings, rooms, await peopleLookup(opened))
+  const missing = new Map(holds.filter(({ roomId }) => roomIds.has(roomId)).map((hold) => [hold.meetingId, hold]))
+  const stored = await tx.occupancy.findMany({
+    where: { ...ROOM, subjectId: { in: [...roomIds] }, eventId: opened.event.id, cause: "MEETING" },
+    select: columns,
+  })
+  const gone: Row[] = []
+  const renamed: Row[] = []
+  for (const row of stored.map(rowOf)) {
+    const hold = missing.get(row.causeId)
+    if (!hold || !sameHold(row, hold)) {
+      gone.push(row)
+      continue
+    }
+    missing.delete(row.causeId)
+    const title = titles.get(row.causeId) ?? row.title
+    if (title !== row.title) renamed.push({ ...row, title })
+  }
+  return { gone, renamed, fresh: [...missing.values()] }
+}
+
+const titlesOf = ({ meetings }: Opened): Map<string, string> => new Map(meetings.map(({ id, title }) => [id, title]))
+
 /**
  * Updates the room holds of an event to match its meetings, and the deadlines of their tasks. Call it at the end of every
  * transaction that changed a time, a room, a scope or the tree. If the room of a meeting in `strict` is not free, the whole change is refused
@@ -68,28 +99,23 @@ export async function rewriteHolds(
   opened: Opened,
   strict: ReadonlySet<string>,
 ): Promise<Outcome<null, HoldRefusal>> {
-  const { event, meetings } = opened
+  const { event } = opened
   await keepDistance(tx, opened.takeShifts())
-  const titles = new Map(meetings.map((meeting) => [meeting.id, meeting.title]))
-  const holds = roomHolds(meetings, await opened.rooms(), await peopleLookup(opened))
-  const stored = (
-    await tx.occupancy.findMany({ where: { ...ROOM, eventId: event.id, cause: "MEETING" }, select: columns })
-  ).map(rowOf)
-  const wanted = new Map(holds.map((hold) => [hold.meetingId, hold]))
-  const kept = stored.filter((row) => {
-    const hold = wanted.get(row.causeId)
-    return hold !== undefined && sameHold(row, hold)
-  })
-  const keptIds = new Set(kept.map((row) => row.id))
-  const gone = stored.filter((row) => !keptIds.has(row.id))
-  const settled = new Set(kept.map((row) => row.causeId))
-  const fresh = holds.filter((hold) => !settled.has(hold.meetingId))
-  for (const row of kept)
-    if (titles.get(row.causeId) !== row.title)
-      await tx.occupancy.update({ where: { id: row.id }, data: { title: titles.get(row.causeId) ?? row.title } })
-  const touched = new Set([...gone.map((row) => row.subjectId), ...fresh.map((hold) => hold.roomId)])
+  const titles = titlesOf(opened)
+  const seen = await outdatedHolds(tx, opened, await opened.rooms())
+  const touched = new Set([
+    ...[...seen.gone, ...seen.renamed].map((row) => row.subjectId),
+    ...seen.fresh.map((hold) => hold.roomId),
+  ])
   if (touched.size === 0) return accept(null)
   await lockRooms(tx, touched)
+  // Set-up and clear-away times may have changed while waiting for the rooms.
+  const locked = await tx.room.findMany({
+    where: { id: { in: [...touched] } },
+    select: { id: true, setUpMinutes: true, clearAwayMinutes: true },
+  })
+  const { gone, renamed, fresh } = await outdatedHolds(tx, opened, locked)
+  for (const { id, title } of renamed) await tx.occupancy.update({ where: { id }, data: { title } })
   if (gone.length > 0) await tx.occupancy.deleteMany({ where: { id: { in: gone.map((row) => row.id) } } })
   const standing = (
     await tx.occupancy.findMany({

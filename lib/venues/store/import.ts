@@ -110,7 +110,8 @@ async function writePlan(
   const venues = new Map((await tx.venue.findMany()).map((venue) => [venue.name, venue]))
   for (const room of plan.rooms) {
     if (room.change === "unchanged") continue
-    const written = await writeRoom(tx, actor, { ...room.values, venueId: venues.get(room.venue)?.id ?? "" })
+    const values = { ...room.values, venueId: venues.get(room.venue)?.id ?? "" }
+    const written = await writeRoom(tx, actor, values, { draftsTouched: true })
     if (!written.ok) return written
     done.rooms++
   }

@@ -14,18 +14,15 @@ export async function openVenues(tx: Tx, actor: Actor): Promise<Outcome<null, Ve
 
 /**
  * Raises the draft's revision of every event that uses these rooms, because its plan has changed. Locks the events in
- * the order of their ids, like openDraft. Call it before writing rooms and halls.
+ * the order of their ids, like openDraft. Call it before locking rooms: whoever changes an event locks it first, then its rooms.
  */
 export async function touchDrafts(tx: Tx, roomIds: readonly string[]): Promise<void> {
   const ids = [...roomIds]
-  await tx.$queryRaw`
-    SELECT 1 FROM "Event" WHERE id IN (
+  const events = await tx.$queryRaw<{ id: string }[]>`
+    SELECT id FROM "Event" WHERE id IN (
       SELECT "eventId" FROM "Meeting" WHERE "roomId" = ANY(${ids})
       UNION SELECT p."eventId" FROM "SeatingPlan" p JOIN "Hall" h ON h.id = p."hallId" WHERE h."roomId" = ANY(${ids})
     ) ORDER BY id FOR UPDATE`
   await tx.$executeRaw`
-    UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id IN (
-      SELECT "eventId" FROM "Meeting" WHERE "roomId" = ANY(${ids})
-      UNION SELECT p."eventId" FROM "SeatingPlan" p JOIN "Hall" h ON h.id = p."hallId" WHERE h."roomId" = ANY(${ids})
-    )`
+    UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id = ANY(${events.map(({ id }) => id)})`
 }

@@ -53,8 +53,16 @@ export const saveRoom = (actor: Actor, ask: RoomInput): Promise<Outcome<{ id: st
     return opened.ok ? writeRoom(tx, actor, ask) : opened
   })
 
-/** Writes a room, also for the import. The venues must be open. */
-export async function writeRoom(tx: Tx, actor: Actor, ask: RoomInput): Promise<Outcome<{ id: string }, RoomRefusal>> {
+/**
+ * Writes a room, also for the import. The venues must be open. `draftsTouched`: the caller has called touchDrafts for this
+ * room and has locked rooms since, so no further event may be locked.
+ */
+export async function writeRoom(
+  tx: Tx,
+  actor: Actor,
+  ask: RoomInput,
+  { draftsTouched = false } = {},
+): Promise<Outcome<{ id: string }, RoomRefusal>> {
   if (!hoursAreRight(ask)) return refuse({ code: "room_hours_wrong" })
   const { id, venueId, name } = ask
   const [venue, before, same] = [
@@ -76,7 +84,8 @@ export async function writeRoom(tx: Tx, actor: Actor, ask: RoomInput): Promise<O
     const fields = roomChanges(known, ask).map((change) => change.field)
     const moved = before.name !== name || before.venueId !== venueId
     if (fields.length === 0 && !moved) return accept({ id: before.id })
-    if (moved || fields.some((field) => !IN_NOBODYS_PLAN.has(field))) await touchDrafts(tx, [before.id])
+    const changesPlans = moved || fields.some((field) => !IN_NOBODYS_PLAN.has(field))
+    if (changesPlans && !draftsTouched) await touchDrafts(tx, [before.id])
     // Bookings are judged by the hours, margins and approval of the room.
     await lockRooms(tx, [before.id])
     if (!(await changeMargins(tx, before, ask))) return refuse({ code: "margins_clash", room: name })

@@ -4,6 +4,7 @@ import { updateBooking } from "@/lib/bookings/store/update"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { freshDatabase } from "../../support/database"
+import { deadlocks } from "../../support/locks"
 import { randomOf } from "../../support/random"
 import { span, stepsOf } from "../ledger/steps"
 import { book, booking, drift, event, NOW, person, room, user } from "./stage"
@@ -12,13 +13,6 @@ freshDatabase()
 
 /** Hundreds of transactions that wait for one another: on a busy machine they take their time. */
 const LONG = 240_000
-
-const deadlocks = async (): Promise<number> => {
-  await db().$queryRaw`SELECT pg_stat_force_next_flush()::text`
-  const [row] = await db().$queryRaw<{ deadlocks: bigint }[]>`
-    SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()`
-  return Number(row?.deadlocks ?? -1)
-}
 
 test(
   "16 writers on one hot room: every time is booked once, every loser is told by whom, nothing deadlocks",

@@ -24,11 +24,11 @@ export async function fromCalendar(actor: UserActor, eventId: string, told: Told
 }
 
 /** The same from a schedule's table; a meeting with this code is moved. */
-export async function fromSchedule(actor: UserActor, eventId: string, told: Told): Promise<Outcome<unknown>> {
-  const [from = "", to = ""] = told.span.split("-")
-  const heads = ["编号", "会议名称", "日期", "开始", "结束", "地点"]
-  const row = [told.id, told.title, "2027-01-12", from, to, await nameOf(told.roomId)]
-  return importScheduleFile(actor, eventId, csv(heads, row), "日程.csv")
+export async function fromSchedule(actor: UserActor, eventId: string, ...meetings: Told[]): Promise<Outcome<unknown>> {
+  const rows = [["编号", "会议名称", "日期", "开始", "结束", "地点"]]
+  for (const { id, title, span, roomId } of meetings)
+    rows.push([id, title, "2027-01-12", ...span.split("-"), await nameOf(roomId)])
+  return importScheduleFile(actor, eventId, csv(...rows), "日程.csv")
 }
 
 /** A list of rooms with one row: this room's new set-up and clear-away minutes. */
