@@ -1,7 +1,7 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
 import type { ProposedMove } from "@/lib/arrangement/schema/wishes"
 import type { MeetingPlan } from "@/lib/meetings/schema"
 import { type Dependents, NOTHING } from "@/lib/occupancy/rules/move-impact"

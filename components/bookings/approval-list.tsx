@@ -1,10 +1,10 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
+import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"

@@ -1,10 +1,10 @@
 "use client"
 
-import Link from "next/link"
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import type { CSSProperties } from "react"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
 import { newHref } from "./new-href"
@@ -39,7 +39,6 @@ export function GapLink({
   return (
     <Link
       href={newHref(room.id, slotAt(gap, gap.from, dayFrom), zone)}
-      prefetch={false}
       aria-label={t("board.free", { room: room.name, day: dayWords(gap.from), span: span(gap.from, gap.to) })}
       title={t("board.freeHint", { span: span(gap.from, gap.to) })}
       style={style}

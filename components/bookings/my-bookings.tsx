@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { BookingDto, RoomEntry } from "@/lib/bookings/schema"

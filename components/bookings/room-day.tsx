@@ -1,8 +1,8 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { Fragment } from "react"
+import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
 import type { RoomEntry } from "@/lib/bookings/schema"
 import { inLanes } from "@/lib/kernel/lanes"

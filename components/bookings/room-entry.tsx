@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import type { CSSProperties } from "react"
 import { clamp } from "@/components/ui/clamp"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 import type { RoomEntry } from "@/lib/bookings/schema"
 import type { Zone } from "@/lib/kernel/zoned"
 import { entryHref, LOOK_CLASS, LOOK_HATCH, lookOf } from "./entry-look"

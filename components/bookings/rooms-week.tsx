@@ -1,8 +1,8 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { Fragment } from "react"
+import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
 import type { RoomEntry } from "@/lib/bookings/schema"
 import type { Zone } from "@/lib/kernel/zoned"
@@ -43,7 +43,6 @@ export function RoomsWeek({
           {mayBook && room.bookable !== false && !closed ? (
             <Link
               href={`/rooms/new?room=${room.id}&day=${day.iso}`}
-              prefetch={false}
               aria-label={t("board.bookOn", { room: room.name, day: day.label })}
               className="block rounded-md px-2 text-center text-[13px] text-ink-2 leading-5 no-underline hover:bg-pine-soft hover:text-pine focus-visible:bg-pine-soft focus-visible:text-pine"
             >

@@ -1,7 +1,7 @@
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { SeverityBadge } from "@/components/severity/severity-badge"
 import { Badge } from "@/components/ui/badge"
+import { Link } from "@/components/ui/link"
 import { mendPath } from "@/lib/findings/rules/mend-path"
 import type { Cure, Finding } from "@/lib/findings/schema"
 import { messageOfData } from "@/lib/kernel/sentence"

@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import type { MouseEvent } from "react"
 import { Button } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
 import type { PageHistory } from "./use-history"
 
@@ -23,7 +23,7 @@ export function UndoButtons({ history, disabled = false }: { history: PageHistor
       <Button disabled={disabled || !history.canRedo} title={history.redoLabel} onClick={once(history.redo)}>
         {t("redo")}
       </Button>
-      <Link href={history.address} prefetch={false} className="ml-1 whitespace-nowrap text-[14px] text-blue">
+      <Link href={history.address} className="ml-1 whitespace-nowrap text-[14px] text-blue">
         {t("title")}
       </Link>
     </span>

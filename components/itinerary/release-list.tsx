@@ -1,6 +1,6 @@
-import Link from "next/link"
 import { getLocale, getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"

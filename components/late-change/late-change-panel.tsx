@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { seatWords } from "@/components/seat-map/seat-words"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { SeatingPerson } from "@/lib/seating/schema"

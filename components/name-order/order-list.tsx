@@ -1,10 +1,10 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
 import type { OrderedPerson } from "@/lib/people/queries/name-order"
 import { SortAsDialog } from "./sort-as-dialog"

@@ -1,8 +1,8 @@
 "use client"
 
-import Link from "next/link"
 import { useParams } from "next/navigation"
 import { useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
 
 /** Links the reason of a seat to the explanation of the order of names. */
 export function WhyLink({ person }: { person: { id: string; groupId: string | null } }) {

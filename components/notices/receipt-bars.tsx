@@ -1,5 +1,5 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
+import { Link } from "@/components/ui/link"
 import type { GroupTally, Tally } from "@/lib/notices/rules/tally"
 
 const PARTS = [
@@ -29,7 +29,6 @@ export async function ReceiptBars({
               <Link
                 href={addressOf(tally.groupId)}
                 scroll={false}
-                prefetch={false}
                 className="w-28 shrink-0 break-words text-ink leading-snug sm:w-40"
               >
                 {group}

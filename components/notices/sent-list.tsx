@@ -1,5 +1,5 @@
-import Link from "next/link"
 import { getLocale, getTranslations } from "next-intl/server"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
 import type { Locale } from "@/lib/kernel/locale"

@@ -1,6 +1,6 @@
-import Link from "next/link"
 import { getLocale, getTranslations } from "next-intl/server"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 import { TitleText } from "@/components/ui/title-text"
 import type { OverviewDay } from "@/lib/checks/queries/overview"
 import { fromMinutes } from "@/lib/kernel/interval"

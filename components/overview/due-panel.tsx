@@ -1,5 +1,5 @@
-import Link from "next/link"
 import { useLocale, useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { TitleText } from "@/components/ui/title-text"
 import type { Locale } from "@/lib/kernel/locale"

@@ -1,7 +1,7 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
 import { WaitingLine, waitingPlace } from "@/components/tasks/waiting-list"
 import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import type { NextStep, Step } from "@/lib/checks/rules/next-steps"
 import type { WaitingItem } from "@/lib/inbox/schema"
 

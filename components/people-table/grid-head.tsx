@@ -1,7 +1,7 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
 import type { RosterColumn } from "@/lib/people/rules/roster-view"
 import type { PeopleModel } from "./features"
 import type { useChosen } from "./use-chosen"
@@ -53,7 +53,6 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   href={sortHref(next ? id : "", next === "desc")}
                   replace
                   scroll={false}
-                  prefetch={false}
                   title={t("table.sortBy", { column: t(`fields.${id}`) })}
                   className="font-medium text-ink-2 no-underline hover:text-ink"
                 >

@@ -1,7 +1,7 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
 import { isMasked } from "@/lib/people/rules/masked-phone"
 import type { RosterRow } from "@/lib/people/schema"
 import { needsText } from "./cell-text"
@@ -42,7 +42,7 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
               ) : null}
               <div className="min-w-0 flex-1">
                 <p className="m-0 flex flex-wrap items-baseline gap-x-2">
-                  <Link href={hrefOf(row)} prefetch={false} className="font-medium text-ink">
+                  <Link href={hrefOf(row)} className="font-medium text-ink">
                     {row.displayName}
                   </Link>
                   <span className="text-[14px] text-ink-2">

@@ -1,10 +1,10 @@
 "use client"
 
-import Link from "next/link"
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { Fragment, useState } from "react"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 import { isMasked } from "@/lib/people/rules/masked-phone"
 import type { RosterColumn } from "@/lib/people/rules/roster-view"
 import type { GroupRow, ParticipantPatch, RosterRow } from "@/lib/people/schema"
@@ -91,7 +91,6 @@ export function PeopleGrid({
     return (
       <Link
         href={hrefOf(row)}
-        prefetch={false}
         tabIndex={-1}
         className={classNames(
           "text-ink no-underline hover:underline",

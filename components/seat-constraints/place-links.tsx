@@ -1,5 +1,5 @@
-import Link from "next/link"
 import { Fragment } from "react"
+import { Link } from "@/components/ui/link"
 
 /** The number of links shown before "and n more". */
 export const SHOWN = 4

@@ -1,7 +1,7 @@
 "use client"
 
-import Link from "next/link"
 import { SeverityBadge } from "@/components/severity/severity-badge"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { mendPath } from "@/lib/findings/rules/mend-path"
 import type { SeatingFinding } from "@/lib/seating/schema"

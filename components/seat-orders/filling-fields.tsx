@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import { useParams } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
+import { Link } from "@/components/ui/link"
 import type { SeatingSettings } from "@/lib/seating/schema"
 import { DEPUTY_LAYOUTS, FILLING_ORDERS } from "@/lib/seating/schema/orders"
 import { FillingSketch } from "./filling-sketch"

@@ -1,7 +1,7 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
 import { buttonClass, LinkButton } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import type { ReleaseDesk } from "@/lib/documents/queries/release-desk"
 import { READING_ORDERS, type ReadingOrder } from "@/lib/seating/rules/release/read-aloud"
@@ -27,12 +27,7 @@ export async function ReadingPanel({ desk, order, here, mayPrint }: Props) {
       aside={t("reading.aside", { state: stateWords(t, state), rows: rows.length, count })}
       actions={
         mayPrint ? (
-          <LinkButton
-            size="sm"
-            target="_blank"
-            prefetch={false}
-            href={`/api/events/${desk.event.id}/documents/read-aloud?${paper}`}
-          >
+          <LinkButton size="sm" target="_blank" href={`/api/events/${desk.event.id}/documents/read-aloud?${paper}`}>
             {t("reading.print")}
           </LinkButton>
         ) : null

@@ -1,9 +1,9 @@
 "use client"
 
-import Link from "next/link"
 import { usePathname } from "next/navigation"
 import type { ReactNode } from "react"
 import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
 
 /** A link in the side navigation. `exact`: for the overview, whose path is the beginning of all others. */
 export function NavLink({

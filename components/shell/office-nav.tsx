@@ -1,5 +1,5 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
+import { Link } from "@/components/ui/link"
 import type { NavCount } from "@/lib/checks/queries/nav-marks"
 import type { EventStage } from "@/lib/events/rules/stage"
 import type { Membership } from "@/lib/events/schema"

@@ -1,6 +1,6 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { Link } from "@/components/ui/link"
 import type { UserActor } from "@/lib/kernel/actor"
 import { LanguageSwitch } from "./language-switch"
 import { type NavMarks, OfficeNav, type ShellEvent } from "./office-nav"

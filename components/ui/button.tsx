@@ -1,6 +1,6 @@
-import Link from "next/link"
 import type { ButtonHTMLAttributes, ComponentProps } from "react"
 import { classNames } from "./class-names"
+import { Link } from "./link"
 
 export type ButtonTone = "primary" | "plain" | "quiet" | "danger"
 export type ButtonSize = "md" | "sm"

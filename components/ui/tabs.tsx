@@ -1,8 +1,8 @@
 "use client"
 
-import Link from "next/link"
 import { type ReactNode, useEffect, useRef } from "react"
 import { classNames } from "./class-names"
+import { Link } from "./link"
 
 export type Tab = { href: string; label: ReactNode; here: boolean }
 

@@ -1,8 +1,8 @@
 "use client"
 
-import Link from "next/link"
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
+import { Link } from "@/components/ui/link"
 import { Menu } from "@/components/ui/menu"
 import { Scroller } from "@/components/ui/scroller"
 import { useList } from "@/components/ui/use-list"

@@ -1,8 +1,8 @@
-import Link from "next/link"
 import { getTranslations } from "next-intl/server"
 import { Button, buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
+import { Link } from "@/components/ui/link"
 import type { RoomDto, VenueDto } from "@/lib/venues/schema"
 import { type BoardQuery, boardHref, step, VIEWS } from "./board-range"
 

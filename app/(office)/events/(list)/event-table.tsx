@@ -1,7 +1,7 @@
-import Link from "next/link"
 import { getLocale, getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import type { EventLine } from "@/lib/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayRange } from "@/lib/kernel/zoned"
