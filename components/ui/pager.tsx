@@ -13,7 +13,6 @@ export function Pager({ page, pages, address }: { page: number; pages: number; a
         size="sm"
         href={`${address}${address.includes("?") ? "&" : "?"}page=${to}`}
         scroll={false}
-        prefetch={false}
       >
         {label}
       </LinkButton>

@@ -3,6 +3,7 @@ import { redirect } from "next/navigation"
 import { z } from "zod"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { Recent } from "@/lib/kernel/recent"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { currentLocale } from "./i18n"
 import { readInput } from "./input"
@@ -16,16 +17,13 @@ export type FormReply = { readonly refused: string } | undefined
 /** Enough for a person on a slow line who taps repeatedly, far too few for a program. */
 const PER_MINUTE = 30
 const FORGET_AFTER = 5_000
-const recent = new Map<string, number[]>()
+const recent = new Recent<number[]>(FORGET_AFTER)
 
 /** True when this delegate sent too many requests in the last minute. Counted per process. */
 function tooMany(participationId: string, now: number): boolean {
   const times = (recent.get(participationId) ?? []).filter((time) => now - time < 60_000)
   times.push(now)
-  recent.delete(participationId)
   recent.set(participationId, times)
-  const oldest = recent.size > FORGET_AFTER ? recent.keys().next().value : undefined
-  if (oldest !== undefined) recent.delete(oldest)
   return times.length > PER_MINUTE
 }
 

@@ -28,7 +28,9 @@ export async function sealAudit(now: () => Date, settle = 1000): Promise<number>
   return db().$transaction((tx) => writeSeal(tx, through, now()))
 }
 
-const newestEntry = async (): Promise<bigint> => (await db().auditEntry.aggregate({ _max: { id: true } }))._max.id ?? 0n
+// Not `aggregate`: the client wraps it in a subquery, which reads the whole log.
+const newestEntry = async (): Promise<bigint> =>
+  (await db().auditEntry.findFirst({ orderBy: { id: "desc" }, select: { id: true } }))?.id ?? 0n
 
 const transactionId = async (read: "pg_snapshot_xmax" | "pg_snapshot_xmin"): Promise<bigint> => {
   const [row] = await db().$queryRawUnsafe<{ id: bigint }[]>(

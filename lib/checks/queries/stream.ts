@@ -2,6 +2,7 @@ import { stalePrints } from "@/lib/documents/queries/stale-prints"
 import type { EventHead } from "@/lib/events/schema"
 import { type Chosen, findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
+import { Recent } from "@/lib/kernel/recent"
 import type { KnownPlan } from "@/lib/meetings/queries/known-plan"
 import { judgedFindings } from "@/lib/occupancy/queries/findings"
 import { type WaivedBy, waiversInForce } from "@/lib/occupancy/queries/waivers"
@@ -18,14 +19,13 @@ import { CHECKS, type EventSnapshot } from "../rules/registry"
 export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
-/** Reads the data the checks need, at once as far as possible. A transaction sends its queries in turn. */
-async function snapshotOf(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<EventSnapshot> {
+/** Reads the data that the checks of the draft need, at once as far as possible. A transaction sends its queries in turn. */
+async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Omit<EventSnapshot, "prints">> {
   const client = tx ?? db()
   const select = { meetingId: true, kind: true, ownerId: true } as const
-  const [{ plan }, tasks, prints] = await Promise.all([
+  const [{ plan }, tasks] = await Promise.all([
     judgedFindings(event, tx, read),
     client.task.findMany({ where: { eventId: event.id }, select }),
-    stalePrints(event, client),
   ])
   const situations = await situationsIn({ eventId: event.id, ...plan }, null, client)
   const [states, alarms] = await Promise.all([
@@ -38,17 +38,21 @@ async function snapshotOf(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<
       seats ? [{ meetingId, title, from, findings: seats.findings, alarm: alarms.get(meetingId) ?? null }] : [],
     ),
     tasks: tasks.map((task) => ({ ...task, kind: task.kind as TaskKind })),
-    prints,
   }
 }
 
 type Found = { readonly snapshot: EventSnapshot; readonly findings: readonly Finding[] }
 
-async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Found> {
-  const snapshot = await snapshotOf(event, tx, read)
+async function findingsOf(event: EventHead, snapshot: Partial<EventSnapshot>, tx?: Tx): Promise<Finding[]> {
   const office = await officeSettingsOf(tx)
   const chosen: Chosen = { ...office.severities, ...event.settings.severities }
-  return { snapshot, findings: findAll(CHECKS, snapshot, chosen) }
+  return findAll(CHECKS, snapshot, chosen)
+}
+
+async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Found> {
+  const [draft, prints] = await Promise.all([draftSnapshot(event, tx, read), stalePrints(event, tx)])
+  const snapshot = { ...draft, prints }
+  return { snapshot, findings: await findingsOf(event, snapshot, tx) }
 }
 
 /**
@@ -57,7 +61,7 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
  */
 const KEPT = 3
 const FRESH = 60_000
-const kept = new Map<string, { state: string; at: number; found: Promise<Found> }>()
+const kept = new Recent<{ state: string; at: number; found: Promise<Found> }>(KEPT)
 
 /** Identifies the state of the event and the office. Every change writes an audit entry, which changes it. */
 async function stateOf({ id, draftRevision }: EventHead): Promise<string> {
@@ -73,9 +77,7 @@ async function findOnce(event: EventHead): Promise<Found> {
   const before = kept.get(event.id)
   if (before?.state === state && now - before.at < FRESH) return before.found
   const found = findIn(event)
-  kept.delete(event.id)
   kept.set(event.id, { state, at: now, found })
-  for (const oldest of kept.keys()) if (kept.size > KEPT) kept.delete(oldest)
   found.catch(() => kept.delete(event.id))
   return found
 }
@@ -97,6 +99,18 @@ function findForPage(event: EventHead): Promise<Found> {
  */
 export async function findingStream(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<FindingStream> {
   const { snapshot, findings } = await (tx ? findIn(event, tx, read) : findForPage(event))
-  const waivers = await waiversInForce(event.id, tx ?? db())
-  return { snapshot, findings: findings.map((one) => ({ ...one, waived: waivers.get(one.key) ?? null })) }
+  return { snapshot, findings: await withWaivers(event, findings, tx ?? db()) }
+}
+
+/**
+ * The part of the stream that a change of the draft can alter: all but outdated prints, which are compared with what has been
+ * published. Callers check permissions.
+ */
+export async function draftFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
+  return withWaivers(event, await findingsOf(event, await draftSnapshot(event, tx, read), tx), tx)
+}
+
+async function withWaivers(event: EventHead, findings: readonly Finding[], tx: Tx): Promise<JudgedFinding[]> {
+  const waivers = await waiversInForce(event.id, tx)
+  return findings.map((one) => ({ ...one, waived: waivers.get(one.key) ?? null }))
 }

@@ -1,7 +1,7 @@
 import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
+import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
@@ -37,10 +37,10 @@ export async function planToPrint(
   const row = await db().planVersion.findFirst({
     where: { eventId, status: "PUBLISHED", ...(wanted === "latest" ? {} : { number: wanted }) },
     orderBy: { number: "desc" },
-    select: { number: true, snapshot: true },
+    select: { number: true, ...PLAN_KEY },
   })
   if (!row?.number) return refuse({ code: "no_such_version" })
-  return accept({ access, plan: planFormat.open(row.snapshot), version: row.number, release: null })
+  return accept({ access, plan: await storedPlan(db(), row), version: row.number, release: null })
 }
 
 async function releaseToPrint(

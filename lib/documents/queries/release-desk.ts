@@ -1,7 +1,7 @@
 import { mayEditArea } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
+import { publishedPlan } from "@/lib/itineraries/queries/versions"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -135,11 +135,7 @@ async function isPublished(eventId: string, meetingId: string): Promise<boolean>
 
 /** The seats of one meeting in a published version. */
 async function versionSeats(eventId: string, meetingId: string, number: number): Promise<SeatedList | null> {
-  const row = await db().planVersion.findFirst({
-    where: { eventId, status: "PUBLISHED", number },
-    select: { snapshot: true },
-  })
-  const plan = row && planFormat.open(row.snapshot)
+  const plan = await publishedPlan(db(), eventId, number)
   const seating = plan?.seating.find((one) => one.meetingId === meetingId)
   return plan && seating ? { people: plan.people, seats: seating.seats } : null
 }

@@ -1,5 +1,5 @@
 import type { EventHead } from "@/lib/events/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
+import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
@@ -39,7 +39,7 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
   const published = await tx.planVersion.findFirst({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
-    select: { number: true, publishedAt: true, snapshot: true },
+    select: { number: true, publishedAt: true, ...PLAN_KEY },
   })
   const approved = await tx.seatingRelease.findMany({
     where: { status: "APPROVED", plan: { eventId, meetingId: { in: meetingIds } } },
@@ -47,7 +47,7 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
     distinct: ["planId"],
     select: { number: true, approvedAt: true, snapshot: true, plan: { select: { meetingId: true } } },
   })
-  const publishedPlan = once(() => published && planFormat.open(published.snapshot))
+  const publishedPlan = published && (await storedPlan(tx, published))
   const ofMeeting = new Map(approved.map((release) => [release.plan.meetingId, release]))
   return meetingIds.flatMap((meetingId): StaleMeeting[] => {
     const release = ofMeeting.get(meetingId)
@@ -57,7 +57,7 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
       newer ? record.releaseNumber === release.number : record.versionNumber === published?.number
     // The usual case: everything was printed from the latest plan.
     if (printed.every(same)) return []
-    const plan = newer ? planOfRelease(releaseFormat.open(release.snapshot)) : publishedPlan()
+    const plan = newer ? planOfRelease(releaseFormat.open(release.snapshot)) : publishedPlan
     const meeting = plan?.meetings.find((one) => one.id === meetingId)
     if (!plan || !meeting || meeting.cancelled) return []
     // The contents of prints are stored in the office's language.
@@ -67,13 +67,4 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
     const version = newer ? { release: release.number } : "latest"
     return [{ ...found, meetingId, title: meeting.title, version, records: printed }]
   })
-}
-
-/** Reads on first use only. */
-function once<T>(read: () => T): () => T {
-  let known: { value: T } | null = null
-  return () => {
-    known ??= { value: read() }
-    return known.value
-  }
 }

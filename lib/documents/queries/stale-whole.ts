@@ -1,5 +1,6 @@
+import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
+import { publishedPlan } from "@/lib/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { Paper } from "../rules/paper"
@@ -24,17 +25,16 @@ export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleW
   const newest = await tx.planVersion.findFirst({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
-    select: { number: true, snapshot: true },
+    select: { number: true, ...PLAN_KEY },
   })
   const before = async (kind: string): Promise<PlanSnapshot | null> => {
     const number = prints.find((print) => print.kind === kind)?.versionNumber
     if (!number || !newest || number === newest.number) return null
-    const version = await tx.planVersion.findFirst({ where: { eventId, number }, select: { snapshot: true } })
-    return version && planFormat.open(version.snapshot)
+    return publishedPlan(tx, eventId, number)
   }
   const [schedule, slips] = [await before("schedule"), await before("slips")]
   if (!newest || (!schedule && !slips)) return { schedule: false, slips: new Set() }
-  const now = planFormat.open(newest.snapshot)
+  const now = await storedPlan(tx, newest)
   return {
     schedule: schedule !== null && scheduleText(schedule) !== scheduleText(now),
     slips: slips ? changedSlips(slips, now) : new Set(),

@@ -1,6 +1,7 @@
 import type { Say } from "next-intl"
 import type { PlanSnapshot, SeatLabel, SnapshotMeeting } from "@/lib/itineraries/schema"
 import { type Locale, languageOf } from "@/lib/kernel/locale"
+import { oncePer, Recent } from "@/lib/kernel/recent"
 import { dayLabel, momentLabel, spanLabel } from "@/lib/kernel/zoned"
 import type { Participant } from "@/lib/people/schema"
 import { unrankedIn } from "@/lib/seating/rules/unranked"
@@ -72,9 +73,15 @@ export function placeWords({ plan, t }: Paper, roomId: string | null): string {
   return t("place", { room: named, floor })
 }
 
+/** Seats in words, by translator: a hall has thousands, and each stands in many documents. */
+const wordedSeats = oncePer((_: DocumentWords) => new Recent<string>(12_000))
+
 /** "7排5座", "主席台1排9座", "3桌5座". */
-export const seatWords = ({ t }: Pick<Paper, "t">, seat: SeatName): string =>
-  t(seat.section === "" ? "seat" : "seatIn", seatValues(seat))
+export function seatWords({ t }: Pick<Paper, "t">, seat: SeatName): string {
+  const worded = wordedSeats(t)
+  const key = [seat.section, seat.row, seat.label, seat.at].join("\n")
+  return worded.get(key) ?? worded.set(key, t(seat.section === "" ? "seat" : "seatIn", seatValues(seat)))
+}
 
 /** The seats of one meeting by participation id. */
 export function seatsOf({ plan }: Paper, meetingId: string): Map<string, SeatLabel> {
@@ -112,8 +119,9 @@ export function absencesOf(paper: Paper, { away = [] }: SnapshotMeeting) {
   }
 }
 
-export const peopleById = ({ plan }: Paper): Map<string, Participant> =>
-  new Map(plan.people.map((person) => [person.id, person]))
+const indexed = oncePer((people: readonly Participant[]) => new Map(people.map((person) => [person.id, person])))
+
+export const peopleById = ({ plan }: Paper): ReadonlyMap<string, Participant> => indexed(plan.people)
 
 /** The short name of the delegation (城关), otherwise the category (列席, 特邀 …). */
 export const groupWords = ({ t }: Paper, person: Participant): string =>

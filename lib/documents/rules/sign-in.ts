@@ -1,6 +1,6 @@
 import { namesBeside } from "@/lib/people/rules/display-names"
+import { nameOrder } from "@/lib/people/rules/name-order"
 import type { Participant } from "@/lib/people/schema"
-import { strokeRanks } from "@/lib/seating/rules/name-order"
 import type { DocumentAsk, SignInColumn, SignInDocument, SignInSheet } from "../schema"
 import { columnSize } from "./fit"
 import {
@@ -42,7 +42,6 @@ export function signInDocument(
   const expected = [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])].flatMap(
     (id) => people.get(id) ?? [],
   )
-  const ranks = strokeRanks(plan.people, plan.event.settings)
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
   const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
@@ -50,24 +49,22 @@ export function signInDocument(
     const names = namesBeside(members, postWords)
     return {
       title,
-      rows: [...members]
-        .sort((a, b) => (ranks.get(a.id) ?? 0) - (ranks.get(b.id) ?? 0))
-        .map((person, index) => {
-          const seat = seats.get(person.id)
-          const name = names.get(person.id) ?? person.name
-          const post = postWords(person)
-          return {
-            number: index + 1,
-            name,
-            nameSize: columnSize(name, SHEETS[turn].name - INSET, NAME_SIZE),
-            duty: person.duty,
-            post,
-            postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,
-            seat: seat ? seatWords(paper, seat) : "",
-            seatLines: seat ? [seat.section, seatWords(paper, { ...seat, section: "" })].filter(Boolean) : [],
-            remark: absences.remarks.get(person.id) ?? "",
-          }
-        }),
+      rows: nameOrder(members, plan.event.settings).map((person, index) => {
+        const seat = seats.get(person.id)
+        const name = names.get(person.id) ?? person.name
+        const post = postWords(person)
+        return {
+          number: index + 1,
+          name,
+          nameSize: columnSize(name, SHEETS[turn].name - INSET, NAME_SIZE),
+          duty: person.duty,
+          post,
+          postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,
+          seat: seat ? seatWords(paper, seat) : "",
+          seatLines: seat ? [seat.section, seatWords(paper, { ...seat, section: "" })].filter(Boolean) : [],
+          remark: absences.remarks.get(person.id) ?? "",
+        }
+      }),
       total: totalWords(paper, members, absences),
     }
   }

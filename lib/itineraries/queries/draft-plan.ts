@@ -3,9 +3,10 @@ import { type KnownPlan, readPlan } from "@/lib/meetings/queries/known-plan"
 import { groupsOf } from "@/lib/people/queries/participants"
 import type { Tx } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/presence/queries/presence"
+import { storedSeats } from "@/lib/seating/queries/stored-seats"
 import { openHolds } from "@/lib/seating/rules/hold"
 import { planState } from "@/lib/seating/schema"
-import { hallDescription } from "@/lib/venues/schema"
+import { storedHall } from "@/lib/venues/queries/halls"
 import { buildSnapshot } from "../rules/snapshot"
 import type { PlanSnapshot } from "../schema"
 
@@ -26,16 +27,18 @@ export async function draftPlan(tx: Tx, event: EventHead, read?: KnownPlan): Pro
   const plans = await tx.seatingPlan.findMany({
     where: { eventId },
     select: {
+      id: true,
       meetingId: true,
       settings: true,
       hall: { select: { id: true, roomId: true, name: true, description: true } },
-      assignments: { select: { seatId: true, participationId: true }, orderBy: { seatId: "asc" } },
     },
     orderBy: { meetingId: "asc" },
   })
-  const halls = new Map(
-    plans.map(({ hall }) => [hall.id, { ...hall, description: hallDescription.parse(hall.description) }]),
+  const seats = await storedSeats(
+    tx,
+    plans.map(({ id }) => id),
   )
+  const halls = new Map(plans.map(({ hall }) => [hall.id, { ...hall, description: storedHall(hall.description) }]))
   return buildSnapshot({
     event,
     groups,
@@ -49,9 +52,10 @@ export async function draftPlan(tx: Tx, event: EventHead, read?: KnownPlan): Pro
     halls: [...halls.values()],
     meetings,
     presence: await presenceOf(eventId, tx),
-    plans: plans.map(({ meetingId, hall, assignments: taken, settings }) => ({
-      ...{ meetingId, hallId: hall.id, taken },
-      companions: openHolds(planState.parse(settings).holds, taken).map(({ seatId }) => seatId),
-    })),
+    plans: plans.map(({ id, meetingId, hall, settings }) => {
+      const taken = seats.get(id) ?? []
+      const companions = openHolds(planState.parse(settings).holds, taken).map(({ seatId }) => seatId)
+      return { meetingId, hallId: hall.id, taken, companions }
+    }),
   })
 }

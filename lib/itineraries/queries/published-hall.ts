@@ -1,4 +1,5 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
+import { Recent } from "@/lib/kernel/recent"
 import { db } from "@/lib/platform/db"
 import { hallGeometry } from "@/lib/venues/rules/geometry"
 import { type HallGeometry, hallDescription } from "@/lib/venues/schema"
@@ -8,7 +9,7 @@ import { planFormat } from "../schema/plan"
 const KEPT = 24
 
 function kept<T>(read: (eventId: string, versionId: string, part: string) => Promise<T | null>) {
-  const known = new Map<string, Promise<T | null>>()
+  const known = new Recent<Promise<T | null>>(KEPT)
   return ({ eventId }: DelegateActor, versionId: string, part: string): Promise<T | null> => {
     const key = `${eventId} ${versionId} ${part}`
     const found = known.get(key)
@@ -16,8 +17,6 @@ function kept<T>(read: (eventId: string, versionId: string, part: string) => Pro
     const reading = read(eventId, versionId, part)
     known.set(key, reading)
     reading.then((value) => value ?? known.delete(key)).catch(() => known.delete(key))
-    const oldest = known.size > KEPT ? known.keys().next().value : undefined
-    if (oldest !== undefined) known.delete(oldest)
     return reading
   }
 }

@@ -1,7 +1,7 @@
 import type { Tx } from "@/lib/platform/db"
 import type { VersionStatus } from "../rules/flow"
 import type { PlanSnapshot } from "../schema"
-import { planFormat } from "../schema/plan"
+import { PLAN_KEY, storedPlan } from "./stored-plan"
 
 export type VersionHead = {
   id: string
@@ -20,7 +20,6 @@ export type VersionHead = {
   meetingIds: string[]
   /** Whoever checks it also publishes it. */
   urgent: boolean
-  lateChangeId: string | null
 }
 
 const HEAD = {
@@ -38,7 +37,6 @@ const HEAD = {
   publishedAt: true,
   meetingIds: true,
   urgent: true,
-  lateChangeId: true,
 } as const
 
 /** All versions and proposals of an event, newest first, without their plans. Callers check permissions. */
@@ -52,8 +50,8 @@ export const versionHeads = (tx: Tx, eventId: string): Promise<VersionHead[]> =>
 
 /** The frozen plan of a version of this event; null when there is none. Callers check permissions. */
 export async function frozenPlan(tx: Tx, eventId: string, versionId: string): Promise<PlanSnapshot | null> {
-  const row = await tx.planVersion.findFirst({ where: { id: versionId, eventId }, select: { snapshot: true } })
-  return row && planFormat.open(row.snapshot)
+  const row = await tx.planVersion.findFirst({ where: { id: versionId, eventId }, select: PLAN_KEY })
+  return row && storedPlan(tx, row)
 }
 
 /** The latest published version with its plan, for documents and checks; null before the first. */
@@ -64,9 +62,15 @@ export async function latestPublished(
   const row = await tx.planVersion.findFirst({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
-    select: { id: true, number: true, publishedAt: true, draftRevision: true, snapshot: true },
+    select: { ...PLAN_KEY, number: true, publishedAt: true, draftRevision: true },
   })
   if (!row?.number || !row.publishedAt) return null
   const { id, number, publishedAt, draftRevision } = row
-  return { id, number, publishedAt, draftRevision, snapshot: planFormat.open(row.snapshot) }
+  return { id, number, publishedAt, draftRevision, snapshot: await storedPlan(tx, row) }
+}
+
+/** The plan that was published under this number; null when there is none. Callers check permissions. */
+export async function publishedPlan(tx: Tx, eventId: string, number: number): Promise<PlanSnapshot | null> {
+  const row = await tx.planVersion.findFirst({ where: { eventId, status: "PUBLISHED", number }, select: PLAN_KEY })
+  return row && storedPlan(tx, row)
 }

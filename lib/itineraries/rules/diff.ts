@@ -1,5 +1,5 @@
 import type { Change, ItineraryEntry, PlanSnapshot, SeatLabel } from "../schema"
-import { itinerariesOf } from "./itineraries"
+import { itinerariesOf, touchedPeople } from "./itineraries"
 
 /** The place as text: venue and room, without repeating the venue. */
 export const placeOf = (entry: Pick<ItineraryEntry, "venue" | "room">): string =>
@@ -77,8 +77,9 @@ const sameSeat = (a: SeatLabel, b: SeatLabel): boolean =>
 
 /** The differences between two plans by person. People without a difference are left out. */
 export function diffSnapshots(before: PlanSnapshot, after: PlanSnapshot): Map<string, Change[]> {
-  const old = itinerariesOf(before)
-  const now = itinerariesOf(after)
+  const touched = touchedPeople(before, after)
+  const old = itinerariesOf(before, touched)
+  const now = itinerariesOf(after, touched)
   const changed = new Map<string, Change[]>()
   for (const [personId, entries] of now) {
     const previous = old.get(personId)

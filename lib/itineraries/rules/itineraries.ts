@@ -1,3 +1,4 @@
+import { isSame } from "@/lib/kernel/same"
 import type { ItineraryEntry, PlanSnapshot, SeatLabel, SnapshotMeeting } from "../schema"
 
 type Seat = SeatLabel & { hallId: string }
@@ -14,23 +15,64 @@ const ROLES = [
 /**
  * Everybody's schedule: participation id → lines by time, parents before children. Each meeting is listed once, in the
  * person's main role, also when they do not come (`away`). Headings and unscheduled meetings are left out. People without
- * a meeting have [].
+ * a meeting have []. `only`: just these people.
  */
-export function itinerariesOf(plan: PlanSnapshot): Map<string, ItineraryEntry[]> {
-  const found = new Map<string, ItineraryEntry[]>(plan.people.map((person) => [person.id, []]))
-  const rooms = new Map(plan.rooms.map((room) => [room.id, room]))
-  const seats = seatsOf(plan)
-  const scheduled = plan.meetings.filter((meeting) => meeting.startsAt !== null && meeting.endsAt !== null)
-  for (const meeting of [...scheduled].sort(byTime)) {
-    const line = lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId))
-    const away = new Map(meeting.away?.map((one) => [one.participationId, one.standing]))
-    for (const [personId, role] of rolesIn(meeting)) {
-      const seat = seats.get(`${meeting.id} ${personId}`) ?? null
+export function itinerariesOf(plan: PlanSnapshot, only?: ReadonlySet<string>): Map<string, ItineraryEntry[]> {
+  const found = new Map<string, ItineraryEntry[]>()
+  for (const { id } of plan.people) if (!only || only.has(id)) found.set(id, [])
+  for (const { line, roles, away, hallId, seats } of meetingLines(plan).values())
+    for (const [personId, role] of roles) {
+      const entries = found.get(personId)
+      if (!entries) continue
       const standing = away.get(personId)
-      found.get(personId)?.push({ ...line, role, ...(standing ? { seat: null, away: standing } : { seat }) })
+      const seat = seats.get(personId)
+      if (standing) entries.push({ ...line, role, seat: null, away: standing })
+      else entries.push({ ...line, role, seat: seat ? seatIn(hallId, seat) : null })
     }
-  }
   return found
+}
+
+/**
+ * Everybody whose schedule may differ between two plans, including those who are in only one. All others have the same
+ * lines in both: after a late change that is nearly everybody.
+ */
+export function touchedPeople(before: PlanSnapshot, after: PlanSnapshot): Set<string> {
+  const touched = new Set(before.people.map(({ id }) => id))
+  for (const { id } of after.people) if (!touched.delete(id)) touched.add(id)
+  const addDiffering = (one: ReadonlyMap<string, unknown>, other: ReadonlyMap<string, unknown>): void => {
+    for (const [id, value] of one) if (!isSame(value, other.get(id))) touched.add(id)
+    for (const id of other.keys()) if (!one.has(id)) touched.add(id)
+  }
+  const older = meetingLines(before)
+  const newer = meetingLines(after)
+  for (const meetingId of new Set([...older.keys(), ...newer.keys()])) {
+    const was = older.get(meetingId)
+    const is = newer.get(meetingId)
+    if (was && is && was.hallId === is.hallId && isSame(was.line, is.line))
+      for (const part of ["roles", "away", "seats"] as const) addDiffering(was[part], is[part])
+    else for (const id of [...(was?.roles.keys() ?? []), ...(is?.roles.keys() ?? [])]) touched.add(id)
+  }
+  return touched
+}
+
+/** All that schedules say of each scheduled meeting, by time: the line that everybody shares, and the rest by person. */
+function meetingLines(plan: PlanSnapshot) {
+  const rooms = new Map(plan.rooms.map((room) => [room.id, room]))
+  const seatings = new Map(plan.seating.map((seating) => [seating.meetingId, seating]))
+  const scheduled = plan.meetings.filter((meeting) => meeting.startsAt !== null && meeting.endsAt !== null)
+  return new Map(
+    scheduled.sort(byTime).map((meeting) => {
+      const seating = seatings.get(meeting.id)
+      const lines = {
+        line: lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId)),
+        roles: rolesIn(meeting),
+        away: new Map(meeting.away?.map((one) => [one.participationId, one.standing])),
+        hallId: seating?.hallId ?? "",
+        seats: new Map(seating?.seats.map((seat) => [seat.participationId, seat])),
+      }
+      return [meeting.id, lines]
+    }),
+  )
 }
 
 function rolesIn(meeting: SnapshotMeeting): Map<string, ItineraryEntry["role"]> {
@@ -39,12 +81,10 @@ function rolesIn(meeting: SnapshotMeeting): Map<string, ItineraryEntry["role"]> 
   return roles
 }
 
-function seatsOf(plan: PlanSnapshot): Map<string, Seat> {
-  const seats = new Map<string, Seat>()
-  for (const { meetingId, hallId, seats: taken } of plan.seating)
-    for (const { participationId, ...seat } of taken) seats.set(`${meetingId} ${participationId}`, { ...seat, hallId })
-  return seats
-}
+const seatIn = (hallId: string, { participationId: _, ...seat }: SeatLabel & { participationId: string }): Seat => ({
+  ...seat,
+  hallId,
+})
 
 const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Omit<ItineraryEntry, "role" | "seat"> => ({
   meetingId: meeting.id,

@@ -58,7 +58,7 @@ export function resolveNumbers(
   }
   const numbers = new Int32Array(count)
   let at = 0
-  for (let number = 0; number < marks.length; number += 1) if (marks[number] === 1) numbers[at++] = number
+  for (let number = 0; at < count; number += 1) if (marks[number] === 1) numbers[at++] = number
   return numbers
 }
 

@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/people/schema"
 
 /** The participants by number (0…n−1 in the roster's order), so that scopes can be sets of integers. */
@@ -24,7 +25,7 @@ const put = (map: Map<string, number[]>, key: string, value: number): void => {
 }
 
 /** Indexes the roster. Keeps its order. No category, group or duty includes substitutes. */
-export function indexRoster(people: readonly Participant[]): RosterIndex {
+export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex => {
   const numberOf = new Map<string, number>()
   const byCategory = new Map<string, number[]>()
   const byGroup = new Map<string, number[]>()
@@ -49,4 +50,4 @@ export function indexRoster(people: readonly Participant[]): RosterIndex {
     if (person.duty === HEAD) heads.push(number)
   })
   return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, presidium, standingChairs, heads }
-}
+})

@@ -1,5 +1,4 @@
 import { Prisma } from "@/lib/generated/prisma/client"
-import { pick } from "@/lib/kernel/pick"
 import { db, type Tx } from "@/lib/platform/db"
 import type { GroupRow, ListedPerson, Participant } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS, PLANNED_FIELDS } from "../schema/fields"
@@ -7,45 +6,62 @@ import { PARTICIPATION_FIELDS, PERSON_FIELDS, PLANNED_FIELDS } from "../schema/f
 export type GroupedPerson = ListedPerson &
   Pick<Participant, "groupId" | "groupShortName" | "groupPosition" | "standsForId">
 
-const columns = (table: string, names: readonly string[]): string =>
-  names.map((name) => `${table}."${name}"`).join(", ")
-const FIELDS = Prisma.raw(`${columns("person", PERSON_FIELDS)}, ${columns("place", PARTICIPATION_FIELDS)}`)
+/** Where each field is read from. */
+const COLUMNS: Readonly<Record<string, string>> = {
+  id: "place.id",
+  personId: 'place."personId"',
+  ...Object.fromEntries(PERSON_FIELDS.map((name) => [name, `person."${name}"`])),
+  ...Object.fromEntries(PARTICIPATION_FIELDS.map((name) => [name, `place."${name}"`])),
+  groupId: 'place."groupId"',
+  standsForId: 'place."standsForId"',
+  groupName: "coalesce(grp.name, '')",
+  groupShortName: `coalesce(grp."shortName", '')`,
+  groupPosition: "coalesce(grp.position, 0)",
+}
+
+/**
+ * Reads these fields of participants as one JSON value. Almost every page reads people, and the client's own joins and rows
+ * take many times as long for 3,000 of them.
+ */
+async function readPeople<Field extends keyof GroupedPerson>(
+  fields: readonly Field[],
+  eventId: string,
+  tx: Tx,
+  ids: readonly string[] | null,
+): Promise<Pick<GroupedPerson, Field>[]> {
+  const columns = Prisma.raw(fields.map((field) => `${COLUMNS[field]} AS "${field}"`).join(", "))
+  const [row] = await tx.$queryRaw<{ people: Pick<GroupedPerson, Field>[] | null }[]>`
+    SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people
+    FROM "Participation" place
+    JOIN "Person" person ON person.id = place."personId"
+    LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
+    WHERE place."eventId" = ${eventId} AND (${ids === null} OR place.id = ANY(${ids ?? []}::text[]))`
+  return row?.people ?? []
+}
+
+const GROUP_FIELDS = ["groupId", "groupShortName", "groupPosition", "standsForId"] as const
+const LISTED_FIELDS = ["id", "personId", ...PERSON_FIELDS, ...PARTICIPATION_FIELDS, "groupName"] as const
 
 /**
  * All participants, or the given ones, with all fields and their group: deputies first, then by group, then by list
- * number. Contains personal data, so callers check permissions. One hand-written statement: almost every page reads
- * people, and the client's own joins take eight times as long for 3,000 of them.
+ * number. Contains personal data, so callers check permissions.
  */
 export const groupedPeople = (
   eventId: string,
   tx: Tx = db(),
   ids: readonly string[] | null = null,
-): Promise<GroupedPerson[]> =>
-  tx.$queryRaw<GroupedPerson[]>`
-    SELECT place.id, place."personId", ${FIELDS}, place."groupId", place."standsForId", coalesce(grp.name, '') AS "groupName",
-      coalesce(grp."shortName", '') AS "groupShortName", coalesce(grp.position, 0) AS "groupPosition"
-    FROM "Participation" place
-    JOIN "Person" person ON person.id = place."personId"
-    LEFT JOIN "Group" grp ON grp.id = place."groupId"
-    WHERE place."eventId" = ${eventId} AND (${ids === null} OR place.id = ANY(${ids ?? []}::text[]))
-    ORDER BY place.category, grp.position, place."listNumber", place.id`
+): Promise<GroupedPerson[]> => readPeople([...LISTED_FIELDS, ...GROUP_FIELDS], eventId, tx, ids)
 
 /**
  * All participants, or the given ones, as the rules need them: without phones and descriptions of needs. Callers check
  * permissions.
  */
-export async function participantsOf(eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<Participant[]> {
-  const people = await groupedPeople(eventId, tx, ids)
-  return people.map((person) =>
-    pick(person, ["id", "personId", "groupId", "groupShortName", "groupPosition", "standsForId", ...PLANNED_FIELDS]),
-  )
-}
+export const participantsOf = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<Participant[]> =>
+  readPeople(["id", "personId", ...GROUP_FIELDS, ...PLANNED_FIELDS], eventId, tx, ids ?? null)
 
 /** All participants with personal data, for imports and stores. Callers check permissions. */
-export async function listedPeople(eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<ListedPerson[]> {
-  const people = await groupedPeople(eventId, tx, ids)
-  return people.map(({ groupId: _, groupShortName: _s, groupPosition: _p, standsForId: _f, ...person }) => person)
-}
+export const listedPeople = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<ListedPerson[]> =>
+  readPeople(LISTED_FIELDS, eventId, tx, ids ?? null)
 
 /** The columns of a group. */
 export const GROUP_COLUMNS = {

@@ -59,7 +59,7 @@ export function awayFrom(presence: Presence, participationId: string, meeting: H
 export const absentOf = (ids: Iterable<string>, presence: Presence, meeting: Held): Away[] =>
   presence.size === 0
     ? []
-    : [...new Set(ids)].flatMap((id) => {
+    : [...new Set([...ids].filter((id) => presence.has(id)))].flatMap((id) => {
         const away = awayFrom(presence, id, meeting)
         return away && isAway(away.standing) ? [away] : []
       })
@@ -68,15 +68,25 @@ export const absentOf = (ids: Iterable<string>, presence: Presence, meeting: Hel
  * Who really comes of those a meeting is for: without people on leave, and with substitutes in the place of those they
  * stand for. Each once, in the given order.
  */
-export function whoComes(ids: Iterable<string>, presence: Presence, meeting: Held): string[] {
-  const all = [...ids]
-  const absent = new Map(absentOf(all, presence, meeting).map((away) => [away.participationId, away.substituteId]))
-  return [...new Set(all.flatMap((id) => (absent.has(id) ? (absent.get(id) ?? []) : id)))]
-}
+export const whoComes = (ids: Iterable<string>, presence: Presence, meeting: Held): string[] =>
+  withSubstitutes([...ids], presence, meeting, { keepAbsent: false })
 
 /** Everybody on a meeting's lists: those it is for, each followed by their substitute. */
-export function listedAt(ids: Iterable<string>, presence: Presence, meeting: Held): string[] {
-  const all = [...ids]
-  const absent = new Map(absentOf(all, presence, meeting).map((away) => [away.participationId, away.substituteId]))
-  return [...new Set(all.flatMap((id) => [id, absent.get(id) ?? []].flat()))]
+export const listedAt = (ids: Iterable<string>, presence: Presence, meeting: Held): string[] =>
+  withSubstitutes([...ids], presence, meeting, { keepAbsent: true })
+
+function withSubstitutes(
+  ids: readonly string[],
+  presence: Presence,
+  meeting: Held,
+  { keepAbsent }: { keepAbsent: boolean },
+): string[] {
+  const absent = new Map(absentOf(ids, presence, meeting).map((away) => [away.participationId, away.substituteId]))
+  const listed = new Set<string>()
+  for (const id of ids) {
+    if (keepAbsent || !absent.has(id)) listed.add(id)
+    const substitute = absent.get(id)
+    if (substitute) listed.add(substitute)
+  }
+  return [...listed]
 }

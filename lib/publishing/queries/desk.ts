@@ -4,10 +4,9 @@ import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import { mayReadVersions } from "@/lib/itineraries/policy"
 import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
-import { frozenPlan, type VersionHead, versionHeads } from "@/lib/itineraries/queries/versions"
+import { frozenPlan, publishedPlan, type VersionHead, versionHeads } from "@/lib/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/itineraries/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { type Readiness, readinessOf } from "../rules/readiness"
@@ -93,15 +92,8 @@ export async function compareVersions(
 ): Promise<Comparison | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadVersions(actor)) return null
-  const versions = await db().planVersion.findMany({
-    where: { eventId, number: { in: [from, to] } },
-    select: { number: true, snapshot: true },
-  })
-  const plan = (number: number): PlanSnapshot | null => {
-    const version = versions.find((one) => one.number === number)
-    return version ? planFormat.open(version.snapshot) : null
-  }
-  const [before, after] = [plan(from), plan(to)]
+  const before = await publishedPlan(db(), eventId, from)
+  const after = await publishedPlan(db(), eventId, to)
   return before && after && compare(before, after, from, to)
 }
 

@@ -1,11 +1,9 @@
 import { writeAudit } from "@/lib/audit/store"
 import { findingStream, type JudgedFinding } from "@/lib/checks/queries/stream"
 import type { EventHead } from "@/lib/events/schema"
-import type { Prisma } from "@/lib/generated/prisma/client"
 import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readPlan } from "@/lib/meetings/queries/known-plan"
@@ -13,6 +11,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { limitedPlan } from "../rules/limited"
 import { readinessOf } from "../rules/readiness"
 import { type LockRefusal, lockEventToRun } from "./lock"
+import { writeVersion } from "./write-version"
 
 export type ProposeRefusal =
   | LockRefusal
@@ -120,15 +119,12 @@ async function writeProposal(
     data: { status: "WITHDRAWN" },
   })
   const by = { authorId: actorId(actor), authorName: actor.name, proposedAt: now }
-  const version = await tx.planVersion.create({
-    data: { eventId, note, ...about, ...by, snapshot: planFormat.freeze(snapshot) satisfies Prisma.InputJsonValue },
-    select: { id: true },
-  })
+  const versionId = await writeVersion(tx, { eventId, note, ...about, ...by }, snapshot)
   await writeAudit(tx, actor, {
     eventId,
     action: "version.propose",
-    subject: { kind: "version", id: version.id, title: event.title },
+    subject: { kind: "version", id: versionId, title: event.title },
     after: { note, draftRevision: about.draftRevision, ...(about.urgent ? { urgent: true } : {}) },
   })
-  return { versionId: version.id }
+  return { versionId }
 }

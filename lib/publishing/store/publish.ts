@@ -1,28 +1,23 @@
 import { writeAudit } from "@/lib/audit/store"
 import { mayRunEvent } from "@/lib/events/policy"
 import type { EventHead } from "@/lib/events/schema"
-import type { Prisma } from "@/lib/generated/prisma/client"
+import { latestPublished } from "@/lib/itineraries/queries/versions"
 import { changeWords, startsOf } from "@/lib/itineraries/rules/change-words"
 import { decideStep } from "@/lib/itineraries/rules/flow"
-import { itinerariesOf } from "@/lib/itineraries/rules/itineraries"
-import { follow, type PersonalVersion } from "@/lib/itineraries/rules/sequence"
-import { changesFormat, entriesFormat } from "@/lib/itineraries/schema/itinerary"
-import { planFormat } from "@/lib/itineraries/schema/plan"
+import type { PersonalVersion } from "@/lib/itineraries/rules/sequence"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { isSame } from "@/lib/kernel/same"
 import { publishedWords } from "@/lib/notices/rules/published"
 import { createNotice } from "@/lib/notices/store/create"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { checkLocked, type StepRefusal } from "./check"
-import { earlierParts } from "./earlier-parts"
 import { lockVersion } from "./lock"
+import { writeItineraries } from "./write-itineraries"
 
 export type Published = { eventId: string; number: number; affected: number; mails: number }
 
-const CHUNK = 500
 /** Allows time for thousands of people on a slow disk. */
 export const LONG = { timeoutMs: 120_000 }
 
@@ -74,18 +69,12 @@ export async function publish(
   now: Date,
   answerBy: Date | null,
 ): Promise<Published> {
-  const last = await tx.planVersion.findFirst({
-    where: { eventId: event.id, status: "PUBLISHED" },
-    orderBy: { number: "desc" },
-    select: { id: true, number: true },
-  })
+  const last = await latestPublished(tx, event.id)
   const number = (last?.number ?? 0) + 1
-  const lastId = last?.id ?? null
-  const parts = await personalParts(tx, versionId, lastId)
-  await writeParts(tx, { versionId, lastId }, parts)
+  const parts = await writeItineraries(tx, versionId, last)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
   await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
-  const affected = [...parts].filter(([, part]) => part.changes.length > 0)
+  const affected = parts.filter(([, part]) => part.changes.length > 0)
   const mails = affected.length === 0 ? 0 : await tell(tx, actor, event, { versionId, number, now, answerBy }, affected)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {
@@ -95,45 +84,6 @@ export async function publish(
     after: { number, affected: affected.length },
   })
   return { eventId: event.id, number, affected: affected.length, mails }
-}
-
-/** `same`: the lines are those of the last version. */
-type Part = PersonalVersion & { readonly same: boolean }
-
-async function personalParts(tx: Tx, versionId: string, lastId: string | null): Promise<Map<string, Part>> {
-  const { snapshot } = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, select: { snapshot: true } })
-  const fresh = itinerariesOf(planFormat.open(snapshot))
-  const earlier = await earlierParts(tx, lastId)
-  const everybody = new Set([...fresh.keys(), ...earlier.keys()])
-  return new Map(
-    [...everybody].map((id) => {
-      const before = earlier.get(id) ?? null
-      const part = follow(before, fresh.get(id) ?? null)
-      return [id, { ...part, same: part.changes.length === 0 && isSame(part.entries, before?.entries) }]
-    }),
-  )
-}
-
-/** Whoever has the same lines as in the last version gets a copy of them: after a late change that is nearly everybody. */
-async function writeParts(
-  tx: Tx,
-  { versionId, lastId }: { versionId: string; lastId: string | null },
-  parts: ReadonlyMap<string, Part>,
-): Promise<void> {
-  const same = [...parts].flatMap(([participationId, part]) => (part.same ? participationId : []))
-  if (same.length > 0)
-    await tx.$executeRaw`
-      INSERT INTO "Itinerary" ("versionId", "participationId", entries, changes)
-      SELECT ${versionId}, "participationId", entries, '[]'::jsonb FROM "Itinerary"
-      WHERE "versionId" = ${lastId} AND "participationId" = ANY(${same})`
-  const fresh = [...parts].filter(([, part]) => !part.same)
-  const rows: Prisma.ItineraryCreateManyInput[] = fresh.map(([participationId, { entries, changes }]) => ({
-    versionId,
-    participationId,
-    entries: entriesFormat.freeze(entries),
-    changes: changesFormat.freeze(changes),
-  }))
-  for (let at = 0; at < rows.length; at += CHUNK) await tx.itinerary.createMany({ data: rows.slice(at, at + CHUNK) })
 }
 
 async function tell(

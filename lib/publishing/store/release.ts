@@ -10,6 +10,7 @@ import { releaseFormat } from "@/lib/seating/schema/release-format"
 import { approveSeats } from "@/lib/seating/store/release"
 import { limitedPlan } from "../rules/limited"
 import { LONG, publish } from "./publish"
+import { writeVersion } from "./write-version"
 
 /** `version`: its number; null when the event, or this meeting, has not been published yet. */
 export type SeatsApproved = { number: number; version: number | null; affected: number }
@@ -41,15 +42,21 @@ export const approveRelease = (
     await withdrawOlder(tx, event.id, meetingId, snapshot)
     const { authorId, authorName, submittedAt, checkerId, checkerName, checkedAt, note } =
       await tx.seatingRelease.findUniqueOrThrow({ where: { id: release.id } })
-    const version = await tx.planVersion.create({
-      data: {
-        ...{ eventId: event.id, status: "CHECKED", note, meetingIds: [meetingId], draftRevision: last.draftRevision },
-        ...{ authorId, authorName, proposedAt: submittedAt, checkerId, checkerName, checkedAt },
-        snapshot: planFormat.freeze(snapshot),
-      },
-      select: { id: true },
-    })
-    const { number: published, affected } = await publish(tx, actor, event, version.id, now, null)
+    const head = {
+      eventId: event.id,
+      status: "CHECKED" as const,
+      note,
+      meetingIds: [meetingId],
+      draftRevision: last.draftRevision,
+      authorId,
+      authorName,
+      proposedAt: submittedAt,
+      checkerId,
+      checkerName,
+      checkedAt,
+    }
+    const versionId = await writeVersion(tx, head, snapshot)
+    const { number: published, affected } = await publish(tx, actor, event, versionId, now, null)
     return accept({ number, version: published, affected })
   }, LONG)
 

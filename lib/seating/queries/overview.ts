@@ -2,11 +2,13 @@ import { mayEditArea, mayReadFindings } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { oncePer } from "@/lib/kernel/recent"
 import { kindRules } from "@/lib/meetings/schema/kinds"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { chosenFindings } from "../checks"
 import { checkSeating } from "../rules/check"
+import { deputyRanks } from "../rules/check-delegations"
 import type { RostrumAlarm } from "../rules/release/difference"
 import type { SeatingFinding } from "../schema"
 import { historyOf } from "./history"
@@ -38,6 +40,9 @@ export async function seatingStates(
 ): Promise<SeatingState[]> {
   const all = situations ?? (await seatingSituations(event.id, null, tx))
   const history = await historyOf(event, { tx })
+  const ranksOf = oncePer((participants: SeatingSituation["participants"]) =>
+    deputyRanks({ participants, customs: event.settings }),
+  )
   return all.flatMap((situation) => {
     const { meeting, hall, plan, attendIds } = situation
     if (!hall || (!plan && !kindRules(meeting.kind).seated)) return []
@@ -64,6 +69,7 @@ export async function seatingStates(
             holds: plan.holds,
             reserves: plan.reserves,
             history,
+            nameRank: ranksOf(situation.participants),
           }),
         ],
       },

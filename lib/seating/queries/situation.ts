@@ -25,10 +25,10 @@ import {
   type SeatingSettings,
   type SeatReserve,
   seatingSettings,
-  seatReason,
 } from "../schema"
 import { type Constraint, storedConstraints } from "../schema/constraint"
 import type { TableSettings } from "../schema/table"
+import { storedSeats } from "./stored-seats"
 
 export type StoredPlan = {
   id: string
@@ -64,41 +64,33 @@ export type SeatingSituation = {
   plan: StoredPlan | null
 }
 
-const assignments = {
-  select: { seatId: true, participationId: true, locked: true, reason: true },
-  orderBy: { seatId: "asc" },
-} satisfies Prisma.SeatingPlan$assignmentsArgs
-
-const withSeats = {
+const withHall = {
   hall: { select: { id: true, name: true, description: true } },
-  assignments,
-  hallFrom: { select: { id: true, meeting: { select: { title: true } }, assignments } },
+  hallFrom: { select: { id: true, meeting: { select: { title: true } } } },
 } satisfies Prisma.SeatingPlanInclude
 
-type PlanRow = Prisma.SeatingPlanGetPayload<{ include: typeof withSeats }>
-
-const storedSeats = (rows: PlanRow["assignments"]): SeatingSeat[] =>
-  rows.map(({ reason, ...seat }) => ({ ...seat, reason: seatReason.safeParse(reason).data ?? null }))
+type PlanRow = Prisma.SeatingPlanGetPayload<{ include: typeof withHall }>
+type SeatsByPlan = ReadonlyMap<string, SeatingSeat[]>
 
 /** Without the seats on the stage, which are never shared. */
-function hallFromOf({ hallFrom }: PlanRow, geometry: HallGeometry): HallFrom | null {
+function hallFromOf({ hallFrom }: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): HallFrom | null {
   if (!hallFrom) return null
   const stage = new Set(geometry.seats.filter((seat) => seat.area === "stage").map((seat) => seat.id))
-  const seats = storedSeats(hallFrom.assignments).filter((one) => !stage.has(one.seatId))
+  const seats = (taken.get(hallFrom.id) ?? []).filter((one) => !stage.has(one.seatId))
   return { planId: hallFrom.id, title: hallFrom.meeting.title, seats }
 }
 
-function storedPlan(row: PlanRow, geometry: HallGeometry): StoredPlan {
+function storedPlan(row: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): StoredPlan {
   const { holds, reserves, tables, closed, away, ...settings } = planState.parse(row.settings)
-  const hallFrom = hallFromOf(row, geometry)
-  const seats = storedSeats(row.assignments)
+  const hallFrom = hallFromOf(row, geometry, taken)
+  const seats = taken.get(row.id) ?? []
   return {
     id: row.id,
     revision: row.revision,
     hallId: row.hallId,
     settings: seatingSettings.parse(settings),
-    holds: openHolds(holds, row.assignments),
-    reserves: openHolds(reserves, row.assignments),
+    holds: openHolds(holds, seats),
+    reserves: openHolds(reserves, seats),
     constraints: storedConstraints(row.constraints),
     tables,
     closed,
@@ -139,9 +131,13 @@ export async function situationsIn(
 ): Promise<SeatingSituation[]> {
   const chosen = meetings.filter((meeting) => (meetingId === null ? !meeting.cancelled : meeting.id === meetingId))
   const rows = await tx.seatingPlan.findMany({
-    where: { eventId, ...(meetingId === null ? {} : { meetingId }) },
-    include: withSeats,
+    where: { eventId, meetingId: { in: chosen.map(({ id }) => id) } },
+    include: withHall,
   })
+  const taken = await storedSeats(
+    tx,
+    rows.flatMap(({ id, hallFromId }) => (hallFromId ? [id, hallFromId] : id)),
+  )
   const plans = new Map(rows.map((row) => [row.meetingId, row]))
   const roomIds = chosen.flatMap((meeting) => meeting.roomId ?? [])
   const halls = await tx.hall.findMany({ where: { roomId: { in: roomIds } } })
@@ -163,7 +159,7 @@ export async function situationsIn(
     const hall = row?.hall ?? roomHall
     if (!hall && meetingId === null) return []
     const drawing = hall ? drawnOnce(hall) : null
-    const plan = row && drawing ? storedPlan(row, drawing.geometry) : null
+    const plan = row && drawing ? storedPlan(row, drawing.geometry, taken) : null
     const attendIds = comingTo(meeting, roster, presence, SEATED_ROLES)
     const coming = new Set(attendIds)
     return {
@@ -195,6 +191,7 @@ export function engineInput(
   settings: SeatingSettings,
 ): SeatHallInput {
   const { meeting, participants, attendIds, plan, presence } = situation
+  const roster = indexRoster(participants)
   const away = new Set(plan?.away)
   const group = meeting.scopes.find((item) => item.role === "CHAIR" && item.kind === "EXECUTIVE_GROUP")
   const input = {
@@ -202,8 +199,8 @@ export function engineInput(
     participants,
     attendIds: away.size === 0 ? attendIds : attendIds.filter((id) => !away.has(id)),
     chairGroup: group?.ref || null,
-    chairIds: comingTo(meeting, participants, presence, ["CHAIR"]),
-    speakerIds: comingTo(meeting, participants, presence, ["SPEAK"]),
+    chairIds: comingTo(meeting, roster, presence, ["CHAIR"]),
+    speakerIds: comingTo(meeting, roster, presence, ["SPEAK"]),
     kind: meeting.kind,
     settings,
     customs,

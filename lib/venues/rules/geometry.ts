@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import type { HallDescription, HallGeometry, HallSection, Seat } from "../schema"
 import { placeDoors } from "./doors"
 import { type PlacedPart, placePart } from "./layout/place-part"
@@ -20,7 +21,7 @@ export const sectionId = (section: HallSection, index: number): string => sectio
  * depend only on the keys or indexes of section and row (see Seat), so adding a row at the end, or one with a key
  * anywhere, changes no other id. Does not validate: see validateHall.
  */
-export const hallGeometry = (description: HallDescription): HallGeometry => drawnHall(description).geometry
+export const hallGeometry = oncePer((description: HallDescription): HallGeometry => drawnHall(description).geometry)
 
 /** The origin of each part's fixtures and free seats: x of its middle line, y of its top. */
 export type Origins = ReadonlyMap<string, { x: number; y: number }>

@@ -1,0 +1,38 @@
+/** A map that keeps the `size` entries used last. */
+export class Recent<V> {
+  readonly #entries = new Map<string, V>()
+
+  constructor(private readonly size: number) {}
+
+  get(key: string): V | undefined {
+    const value = this.#entries.get(key)
+    return value === undefined ? undefined : this.set(key, value)
+  }
+
+  /** Returns the value, so that `get(key) ?? set(key, make())` makes it once. */
+  set(key: string, value: V): V {
+    this.#entries.delete(key)
+    this.#entries.set(key, value)
+    if (this.#entries.size > this.size) {
+      const [oldest = ""] = this.#entries.keys()
+      this.#entries.delete(oldest)
+    }
+    return value
+  }
+
+  delete(key: string): void {
+    this.#entries.delete(key)
+  }
+}
+
+/** Calls `make` once for each object, for as long as that object lives. The object must not be changed. */
+export function oncePer<K extends object, V>(make: (key: K) => V): (key: K) => V {
+  const made = new WeakMap<K, V>()
+  return (key) => {
+    const known = made.get(key)
+    if (known !== undefined) return known
+    const value = make(key)
+    made.set(key, value)
+    return value
+  }
+}

@@ -1,0 +1,54 @@
+import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
+import { itinerariesOf, touchedPeople } from "@/lib/itineraries/rules/itineraries"
+import { type EarlierPart, follow, type PersonalVersion } from "@/lib/itineraries/rules/sequence"
+import type { PlanSnapshot } from "@/lib/itineraries/schema"
+import { changesFormat, entriesFormat } from "@/lib/itineraries/schema/itinerary"
+import type { Tx } from "@/lib/platform/db"
+
+const CHUNK = 500
+
+type Last = { readonly id: string; readonly snapshot: PlanSnapshot }
+
+/**
+ * Writes everybody's part of a version that is being published. Whoever is not touched gets a copy of their part of the
+ * `last` version. Returns the parts of the others, by participation id.
+ */
+export async function writeItineraries(
+  tx: Tx,
+  versionId: string,
+  last: Last | null,
+): Promise<[string, PersonalVersion][]> {
+  const plan = await storedPlan(
+    tx,
+    await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, select: PLAN_KEY }),
+  )
+  const touched = last ? touchedPeople(last.snapshot, plan) : new Set(plan.people.map(({ id }) => id))
+  const fresh = itinerariesOf(plan, touched)
+  const earlier = last ? await earlierParts(tx, last, touched) : new Map<string, EarlierPart>()
+  const ids = [...new Set([...fresh.keys(), ...earlier.keys()])]
+  const parts = ids.map((id): [string, PersonalVersion] => [id, follow(earlier.get(id) ?? null, fresh.get(id) ?? null)])
+  if (last)
+    await tx.$executeRaw`
+      INSERT INTO "Itinerary" ("versionId", "participationId", entries, changes)
+      SELECT ${versionId}, "participationId", entries, '[]'::jsonb FROM "Itinerary"
+      WHERE "versionId" = ${last.id} AND "participationId" <> ALL(${ids})`
+  for (let at = 0; at < parts.length; at += CHUNK) {
+    const rows = parts.slice(at, at + CHUNK).map(([participationId, { entries, changes }]) => ({
+      versionId,
+      participationId,
+      entries: entriesFormat.freeze(entries),
+      changes: changesFormat.freeze(changes),
+    }))
+    await tx.$executeRaw`
+      INSERT INTO "Itinerary" SELECT * FROM jsonb_populate_recordset(NULL::"Itinerary", ${JSON.stringify(rows)}::jsonb)`
+  }
+  return parts
+}
+
+async function earlierParts(tx: Tx, last: Last, people: ReadonlySet<string>): Promise<Map<string, EarlierPart>> {
+  const listed = new Set(last.snapshot.people.map(({ id }) => id))
+  const rows = await tx.$queryRaw<{ id: string; entries: unknown }[]>`
+    SELECT "participationId" AS id, entries FROM "Itinerary"
+    WHERE "versionId" = ${last.id} AND "participationId" = ANY(${[...people]})`
+  return new Map(rows.map(({ id, entries }) => [id, { entries: entriesFormat.open(entries), listed: listed.has(id) }]))
+}
