@@ -17,7 +17,7 @@ import { SeatsArea } from "./seats-area"
 import { SumPanel } from "./sum-panel"
 import type { Choice, ConfirmAction, PlaceChoices, PlaceWords } from "./types"
 
-type Choices = Pick<ChangeAsk, "seats" | "instead" | "prefer">
+type Choices = Pick<ChangeAsk, "seats" | "instead" | "prefer" | "cardTasks">
 
 export type ChangeDeskProps = {
   eventId: string
@@ -39,8 +39,10 @@ export type ChangeDeskProps = {
   approver: string
   /** Whether a version has been published, so that the change can be. */
   published: boolean
-  /** Another version waits to be checked. */
-  waiting: boolean
+  /** What else waits to be checked. */
+  waiting: "changes" | "draft" | null
+  /** Names of those who can check it. */
+  checkers: readonly string[]
   mayPublishAhead: boolean
   confirm: ConfirmAction
 }
@@ -102,11 +104,20 @@ export function ChangeDesk(props: ChangeDeskProps) {
               lines={preview.lines}
               subject={preview.subject}
               what={what}
+              zone={zone}
+              raisesTasks={choices.cardTasks}
+              onRaiseTasks={(cardTasks) => choose({ cardTasks })}
               standIn={words.name}
               onInstead={(meetingId, id) => choose({ instead: { ...choices.instead, [meetingId]: id } })}
             />
           </div>
-          <SumPanel {...props} lines={preview.lines} busy={action.busy || waiting} onSend={send} />
+          <SumPanel
+            {...props}
+            raisesTasks={choices.cardTasks}
+            lines={preview.lines}
+            busy={action.busy || waiting}
+            onSend={send}
+          />
         </div>
       )}
     </div>

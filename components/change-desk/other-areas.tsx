@@ -9,6 +9,8 @@ import { alike } from "@/lib/late-change/rules/alike"
 import type { WhatHappened } from "@/lib/late-change/schema"
 import type { ChangeLines, InsteadLine, Named } from "@/lib/late-change/schema/lines"
 import { Area } from "./area"
+import { CardTasks } from "./card-tasks"
+import { useSeveral } from "./use-several"
 
 const NAMED = 6
 
@@ -18,18 +20,22 @@ type Props = {
   what: WhatHappened["what"]
   /** The substitute's name; "" for others. */
   standIn: string
+  zone: string
+  raisesTasks: boolean
+  onRaiseTasks: (raise: boolean) => void
   onInstead: (meetingId: string, participationId: string) => void
 }
 
 /** Lists, chairs, tasks, notices, calendars and the quorum. What somebody still has to decide is amber. */
-export function OtherAreas({ lines, subject, what, standIn, onInstead }: Props) {
+export function OtherAreas({ lines, subject, what, standIn, zone, raisesTasks, onRaiseTasks, onInstead }: Props) {
   const t = useTranslations("changeDesk")
   const list = useList()
+  const several = useSeveral()
   const { name } = subject
-  const { meetings, instead, tasks, seats, told, quorum, places, deadlines } = lines
+  const { meetings, instead, tasks, cardTasks, told, quorum, places, deadlines } = lines
   const away = what === "leave" || what === "substitute"
   const remark = what === "substitute" ? t("remark.substitute", { name: standIn }) : t("remark.leave")
-  const moves = seats.some(({ cards }) => cards.length > 0)
+  const moves = cardTasks.length > 0
   return (
     <>
       <Area title={t("areas.lists")} count={meetings.length}>
@@ -44,7 +50,7 @@ export function OtherAreas({ lines, subject, what, standIn, onInstead }: Props) 
       ) : null}
       {moves || tasks.length + deadlines > 0 ? (
         <Area title={t("areas.tasks")}>
-          {moves ? <p className="m-0">{t("cardTasks")}</p> : null}
+          {moves ? <CardTasks lines={cardTasks} zone={zone} raised={raisesTasks} onRaise={onRaiseTasks} /> : null}
           {deadlines > 0 ? <p className="m-0">{t("deadlines", { count: deadlines })}</p> : null}
           {tasks.length > 0 ? (
             <p className="m-0 text-amber">
@@ -59,12 +65,10 @@ export function OtherAreas({ lines, subject, what, standIn, onInstead }: Props) 
         </Area>
       ) : null}
       <Area title={t("areas.told")} count={told.count}>
-        {told.count === 0
-          ? t("toldNone")
-          : t(places.length > 0 ? "toldPlaces" : "toldSome", {
-              ...{ count: told.count, names: list(told.names), more: told.count > told.names.length ? "yes" : "no" },
-            })}
-        {told.count === 0 ? null : <span className="ml-2 text-[14px] text-ink-2">{t("toldOthers")}</span>}
+        {told.count === 0 ? t("toldNone") : t(places.length > 0 ? "toldPlaces" : "toldSome", several(told))}
+        {told.count === 0 ? null : (
+          <p className="m-0 text-[14px] text-ink-2">{t("toldHow", { mailed: told.mailed })}</p>
+        )}
       </Area>
       {away || what === "joins" || places.length > 0 ? (
         <Area title={t("areas.calendar")}>

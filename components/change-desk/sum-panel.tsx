@@ -4,12 +4,15 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { WordsDialog } from "@/components/itinerary/words-dialog"
 import { Button } from "@/components/ui/button"
+import { useList } from "@/components/ui/use-list"
 import type { ChangeLines } from "@/lib/late-change/schema/lines"
 
 type Props = {
   lines: ChangeLines
   published: boolean
-  waiting: boolean
+  waiting: "changes" | "draft" | null
+  checkers: readonly string[]
+  raisesTasks: boolean
   busy: boolean
   /** The office may publish first and have it checked afterwards. */
   mayPublishAhead: boolean
@@ -18,14 +21,15 @@ type Props = {
 }
 
 /** What it comes to, who still has to act afterwards, and the one confirmation. */
-export function SumPanel({ lines, published, waiting, busy, mayPublishAhead, onSend }: Props) {
+export function SumPanel({ lines, published, waiting, checkers, raisesTasks, busy, mayPublishAhead, onSend }: Props) {
   const t = useTranslations("changeDesk")
   const [asking, setAsking] = useState(false)
   const { meetings, seats, instead, tasks, told, places, halls, nowhere } = lines
-  const moves = seats.some(({ cards }) => cards.length > 0)
+  const list = useList()
+  const cardTasks = raisesTasks ? lines.cardTasks : []
   const counts = {
     ...{ places: places.length, seats: seats.length + halls.length, lists: meetings.length, instead: instead.length },
-    ...{ tasks: tasks.length + (moves ? 1 : 0), told: told.count, calendar: meetings.length },
+    ...{ tasks: tasks.length + cardTasks.length, told: told.count, calendar: meetings.length },
   }
   const areas = (Object.keys(counts) as (keyof typeof counts)[]).filter((area) => counts[area] > 0)
   const total = areas.reduce((sum, area) => sum + counts[area], 0)
@@ -47,8 +51,15 @@ export function SumPanel({ lines, published, waiting, busy, mayPublishAhead, onS
       <div className="border-line-2 border-b px-4 py-3 text-[14px]">
         <h2 className="m-0 mb-1 font-semibold text-[14px]">{t("later")}</h2>
         <ul className="m-0 list-none p-0 text-ink-2">
-          {published ? <li>{t("laterCheck")}</li> : null}
-          {moves ? <li>{t("laterCards")}</li> : null}
+          {published ? (
+            <li>{checkers.length > 0 ? t("laterCheck", { names: list(checkers) }) : t("noChecker")}</li>
+          ) : null}
+          {cardTasks.map(({ meetingId, owner, cards }) => (
+            <li key={meetingId}>{t("laterCards", { cards, owner: owner?.name ?? t("record.noOwner") })}</li>
+          ))}
+          {published && told.count > told.mailed ? (
+            <li>{t("laterCall", { count: told.count - told.mailed })}</li>
+          ) : null}
           {halls.some(({ unseated }) => unseated > 0) ? <li className="text-amber">▲ {t("laterSeats")}</li> : null}
           {open.map(({ meetingId, title, role }) => (
             <li key={meetingId} className="text-amber">
@@ -57,7 +68,9 @@ export function SumPanel({ lines, published, waiting, busy, mayPublishAhead, onS
           ))}
         </ul>
         {published ? null : <p className="m-0 mt-1 text-ink-2">{t("notPublished")}</p>}
-        {published && waiting ? <p className="m-0 mt-1 text-amber">▲ {t("withdraws")}</p> : null}
+        {published && waiting ? (
+          <p className="m-0 mt-1 text-amber">▲ {t(waiting === "draft" ? "withdraws" : "together")}</p>
+        ) : null}
       </div>
       <div className="grid gap-2 px-4 py-3">
         <Button

@@ -60,6 +60,8 @@ const choices = {
   seats: z.record(idInput, z.enum([...CHANGE_METHODS, "none"])).default({}),
   /** Who chairs or speaks instead; "" = decided later. */
   instead: z.record(idInput, z.string().max(64)).default({}),
+  /** Whether a task is raised for moving the cards. Whoever moves them at once needs none. */
+  cardTasks: z.boolean().default(true),
   /** A lost room: whether its meetings rather keep a room, at another time, or the time, in another room. */
   prefer: z.enum(["room", "time"]).default("time"),
   /** Where meetings go, as shown. Empty: to be worked out. */

@@ -12,7 +12,7 @@ import { askedBy } from "./asker"
 import { secureCookies } from "./base-url"
 import { clientAddress } from "./client-address"
 import { clock } from "./clock"
-import { db } from "./db"
+import { db, PREPARED } from "./db"
 import { accountNamed, identityProvider } from "./identity-provider"
 import { appSecret } from "./secret"
 import {
@@ -156,7 +156,7 @@ export const signedInUser = cache(async (): Promise<SignedInUser | null> => {
   const token = await readSessionToken((await cookies()).get(SESSION_COOKIE)?.value)
   if (!token) return null
   const [found] = await db().$queryRaw<(SignedInUser & { seenAt: Date })[]>`
-    SELECT u.id, u."loginName", u."displayName" AS name, u.role::text AS role, u."personId", s.id AS "sessionId", s."seenAt",
+    ${PREPARED} SELECT u.id, u."loginName", u."displayName" AS name, u.role::text AS role, u."personId", s.id AS "sessionId", s."seenAt",
       NOT s."byProvider" AND (u."mustChangePassword" OR coalesce(nullif((asks.settings->>'passwordDays')::int, 0) * interval '1 day'
         < ${clock.now()}::timestamptz - u."passwordSetAt", false)) AS "mustChangePassword",
       u."secondFactor" IS NOT NULL AS "hasSecondFactor",

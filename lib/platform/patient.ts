@@ -28,7 +28,7 @@ export function patient(adapter: PrismaPg): PrismaPg {
   adapter.connect = async () => {
     const connected = await connect()
     const { queryRaw, executeRaw, startTransaction } = connected
-    const reads = (sql: string): boolean => /^\s*SELECT\b/i.test(sql)
+    const reads = (sql: string): boolean => /^\s*(\/\* \w+ \*\/\s*)?SELECT\b/i.test(sql)
     connected.queryRaw = (query) =>
       patiently(() => queryRaw.call(connected, query), reads(query.sql) ? ["away", "lost"] : ["away"])
     connected.executeRaw = (query) => patiently(() => executeRaw.call(connected, query), ["away"])

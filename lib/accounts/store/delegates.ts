@@ -1,13 +1,19 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, PREPARED } from "@/lib/platform/db"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
 
 export type LinkedDelegate = DelegateActor & {
   readonly linkId: string
   readonly seenVersion: number
   readonly language: Locale
+}
+
+type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
+  language: string
+  lastOpenedAt: Date | null
+  hasNews: boolean
 }
 
 const OPENED_AGAIN_AFTER_MS = 60 * 60_000
@@ -18,22 +24,21 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
  */
 export async function delegateByToken(token: string): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
-  const row = await db().personalLink.findUnique({
-    where: { tokenHash: linkTokenHash(token) },
-    include: {
-      participation: {
-        select: { eventId: true, person: { select: { name: true } }, event: { select: { archivedAt: true } } },
-      },
-    },
-  })
-  if (!row || row.revokedAt || row.participation.event.archivedAt) return null
+  const [row] = await db().$queryRaw<LinkRow[]>`
+    ${PREPARED} SELECT link.id AS "linkId", link."participationId", link."seenVersion", link.language, link."lastOpenedAt",
+      place."eventId", person.name, EXISTS (
+        SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
+        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews"
+    FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId"
+    JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
+    WHERE link."tokenHash" = ${linkTokenHash(token)} AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL`
+  if (!row) return null
+  const { lastOpenedAt, hasNews, language, ...delegate } = row
   const now = clock.now()
-  if (!row.lastOpenedAt || now.getTime() - row.lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS)
-    await db().personalLink.updateMany({ where: { id: row.id }, data: { lastOpenedAt: now } })
-  const { participationId, participation, id: linkId, seenVersion } = row
-  const { eventId, person } = participation
-  const language = localeOf(row.language)
-  return { kind: "delegate", participationId, eventId, name: person.name, linkId, seenVersion, language }
+  // The office waits to hear who has seen a notice. Other visits are noted now and then.
+  if (!lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS)
+    await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
+  return { kind: "delegate", ...delegate, language: localeOf(language) }
 }
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */

@@ -19,14 +19,24 @@ import { CHECKS, type EventSnapshot } from "../rules/registry"
 export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
-/** Reads the data that the checks of the draft need, at once as far as possible. A transaction sends its queries in turn. */
-async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Omit<EventSnapshot, "prints">> {
-  const client = tx ?? db()
+/** Reads the data for the checks of schedule and tasks, at once as far as possible. A transaction sends its queries in turn. */
+async function scheduleSnapshot(
+  event: EventHead,
+  tx?: Tx,
+  read?: KnownPlan,
+): Promise<Pick<EventSnapshot, "plan" | "tasks">> {
   const select = { meetingId: true, kind: true, ownerId: true } as const
   const [{ plan }, tasks] = await Promise.all([
     judgedFindings(event, tx, read),
-    client.task.findMany({ where: { eventId: event.id }, select }),
+    (tx ?? db()).task.findMany({ where: { eventId: event.id }, select }),
   ])
+  return { plan, tasks: tasks.map((task) => ({ ...task, kind: task.kind as TaskKind })) }
+}
+
+/** The same with the seats. */
+async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Omit<EventSnapshot, "prints">> {
+  const client = tx ?? db()
+  const { plan, tasks } = await scheduleSnapshot(event, tx, read)
   const situations = await situationsIn({ eventId: event.id, ...plan }, null, client)
   const [states, alarms] = await Promise.all([
     seatingStates(event, client, situations),
@@ -37,7 +47,7 @@ async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promi
     seating: states.flatMap(({ meetingId, title, from, plan: seats }) =>
       seats ? [{ meetingId, title, from, findings: seats.findings, alarm: alarms.get(meetingId) ?? null }] : [],
     ),
-    tasks: tasks.map((task) => ({ ...task, kind: task.kind as TaskKind })),
+    tasks,
   }
 }
 
@@ -108,6 +118,11 @@ export async function findingStream(event: EventHead, tx?: Tx, read?: KnownPlan)
  */
 export async function draftFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
   return withWaivers(event, await findingsOf(event, await draftSnapshot(event, tx, read), tx), tx)
+}
+
+/** The part of draftFindings that needs no seats, which take most of the time. Callers check permissions. */
+export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
+  return withWaivers(event, await findingsOf(event, await scheduleSnapshot(event, tx, read), tx), tx)
 }
 
 async function withWaivers(event: EventHead, findings: readonly Finding[], tx: Tx): Promise<JudgedFinding[]> {

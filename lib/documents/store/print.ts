@@ -141,6 +141,8 @@ export async function printDocument(
 }
 
 type Together = {
+  /** What the audit log says it was printed for. */
+  readonly subjectId: string
   readonly version: DocumentAsk["version"]
   /** Pages of the caller's own, from that version. */
   readonly first: (paper: Paper) => DocumentPart
@@ -159,7 +161,7 @@ type Together = {
 export async function printTogether(
   actor: UserActor,
   eventId: string,
-  { version: source, first, people: named, asks, signIn, title }: Together,
+  { subjectId, version: source, first, people: named, asks, signIn, title }: Together,
   when: When,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const plans = new Map<string, ReturnType<FindPlan>>()
@@ -189,7 +191,7 @@ export async function printTogether(
   await recordHandOut(actor, {
     eventId,
     action: "document.print",
-    subject: { kind: "document", id: eventId, title: title(cover) },
+    subject: { kind: "document", id: subjectId, title: title(cover) },
     people: named,
     version: cover.version ?? "draft",
     facts: { kind: own.template, release: null, format: "pdf" },

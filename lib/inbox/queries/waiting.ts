@@ -35,7 +35,9 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
     },
     select: {
       ...{ status: true, urgent: true, authorId: true, authorName: true, proposedAt: true, number: true },
-      ...{ checkerName: true, checkedAt: true },
+      checkerName: true,
+      checkedAt: true,
+      coAuthorIds: true,
       event: {
         select: {
           ...eventOf(actor).select,
@@ -55,6 +57,7 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
         ? [{ ...about, code: "change_to_correct", by: checkerName ?? "", at: checkedAt }]
         : []
     if (status === "CHECKED") return runs ? [{ code: "version_to_publish", ...about }] : []
+    if (row.coAuthorIds.includes(actor.id)) return []
     const code = urgent ? "change_to_check" : "version_to_check"
     return mayCheckVersion(actor, membership, authorId) ? [{ code, ...about }] : []
   })

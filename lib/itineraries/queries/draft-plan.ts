@@ -37,6 +37,7 @@ export async function draftPlan(tx: Tx, event: EventHead, read?: KnownPlan): Pro
   const seats = await storedSeats(
     tx,
     plans.map(({ id }) => id),
+    [],
   )
   const halls = new Map(plans.map(({ hall }) => [hall.id, { ...hall, description: storedHall(hall.description) }]))
   return buildSnapshot({

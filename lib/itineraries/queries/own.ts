@@ -1,6 +1,6 @@
 import { type EventSettings, eventSettings } from "@/lib/events/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { db, PREPARED } from "@/lib/platform/db"
 import { presenceOfPeople } from "@/lib/presence/queries/presence"
 import { diffItineraries } from "../rules/diff"
 import { withPresence } from "../rules/with-presence"
@@ -41,7 +41,7 @@ type Raw = {
 export async function ownPart(delegate: DelegateActor): Promise<OwnPart | null> {
   const { participationId } = delegate
   const [row] = await db().$queryRaw<Raw[]>`
-    SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, p.name, pa.category::text,
+    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, p.name, pa.category::text,
       coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes
     FROM "Participation" pa
     JOIN "Person" p ON p.id = pa."personId"

@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import { nearestDoor } from "@/lib/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/venues/schema"
 
@@ -10,7 +11,13 @@ const floorOf = (seat: Pick<Seat, "area">): string => (seat.area === "stage" ? "
 
 type View = { geometry: HallGeometry; floor: string; gap: number; width: number; height: number }
 
-function viewOf(geometry: HallGeometry, floor: string): View {
+const views = oncePer((geometry: HallGeometry) => {
+  const floors = new Set(geometry.seats.map(floorOf))
+  return new Map([...floors].map((floor) => [floor, measure(geometry, floor)]))
+})
+const viewOf = (geometry: HallGeometry, floor: string): View => views(geometry).get(floor) ?? measure(geometry, floor)
+
+function measure(geometry: HallGeometry, floor: string): View {
   const top = (area: string): number =>
     Math.min(...geometry.seats.filter((seat) => seat.area === area).map((seat) => seat.y))
   const [first, own] = [top("0"), top(floor)]

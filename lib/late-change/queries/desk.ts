@@ -1,16 +1,15 @@
-import { mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
+import { mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
-import { latestPublished } from "@/lib/itineraries/queries/versions"
-import { diffSnapshots } from "@/lib/itineraries/rules/diff"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
 import { groupsOf } from "@/lib/people/queries/participants"
 import type { GroupRow } from "@/lib/people/schema"
 import { db } from "@/lib/platform/db"
 import { roomTitle } from "@/lib/venues/rules/room-title"
 import type { ChangeAsk } from "../schema"
 import { type ChangeRecord, recordFormat } from "../schema/record"
+import { checkersOf } from "./checkers"
 import { type WorkedOut, workOut } from "./work-out"
 
 export type ChangePreview = Pick<WorkedOut, "lines" | "shown" | "subject">
@@ -29,9 +28,12 @@ export type Desk = {
   groups: GroupRow[]
   /** Who approved leave last; offered when the next is entered. "" for nobody. */
   approver: string
-  /** Whether a version has been published, and whether another waits to be checked. */
+  /** Whether a version has been published. */
   published: boolean
-  waiting: boolean
+  /** What waits to be checked: other late changes go along, a proposal of the whole draft is withdrawn. */
+  waiting: "changes" | "draft" | null
+  /** Names of those who can check it. */
+  checkers: string[]
   places: DeskPlaces
   preview: ChangePreview | null
 }
@@ -61,16 +63,19 @@ export async function changeDesk(
     db().planVersion.findMany({
       where: { eventId, status: { in: ["PUBLISHED", "PROPOSED", "CHECKED"] } },
       distinct: ["status"],
-      select: { status: true },
+      select: { status: true, urgent: true, authorId: true, coAuthorIds: true },
     }),
     ask && workOut(event, ask, now, compared),
   ])
+  const open = versions.find(({ status }) => status !== "PUBLISHED")
+  const authorIds = [actorId(actor), ...(open?.urgent ? [open.authorId, ...open.coAuthorIds] : [])]
   return {
     event,
     groups,
     approver: approved?.decidedByName ?? "",
     published: versions.some(({ status }) => status === "PUBLISHED"),
-    waiting: versions.some(({ status }) => status !== "PUBLISHED"),
+    waiting: open ? (open.urgent ? "changes" : "draft") : null,
+    checkers: await checkersOf(eventId, authorIds),
     places,
     preview: preview && { lines: preview.lines, shown: preview.shown, subject: preview.subject },
   }
@@ -113,21 +118,15 @@ export type ChangeHead = {
   version: {
     id: string
     status: string
+    authorId: string
+    coAuthorIds: string[]
+    publishedAt: Date | null
     number: number | null
     checkerName: string | null
     /** What whoever checked it found to be wrong. */
     returnReason: string | null
   } | null
 }
-
-const head = {
-  ...{ id: true, record: true, at: true, byName: true, undoneAt: true, undoneByName: true },
-  versions: {
-    select: { id: true, status: true, number: true, checkerName: true, returnReason: true },
-    orderBy: { proposedAt: "desc" },
-    take: 1,
-  },
-} as const
 
 /** The late changes of an event, newest first, at most 100. Null when the actor does not run the event. */
 export async function changesOf(
@@ -139,61 +138,19 @@ export async function changesOf(
   if (!access || !mayRunEvent(actor, access.membership)) return null
   const rows = await db().lateChange.findMany({
     where: { eventId, ...(changeId === undefined ? {} : { id: changeId }) },
-    select: head,
+    select: { id: true, record: true, at: true, byName: true, undoneAt: true, undoneByName: true },
     orderBy: [{ at: "desc" }, { id: "desc" }],
     take: 100,
   })
-  const changes = rows.map(({ record, versions, ...row }) => ({
+  const versions = await db().planVersion.findMany({
+    where: { eventId, lateChangeIds: { hasSome: rows.map(({ id }) => id) } },
+    omit: { snapshot: true },
+    orderBy: [{ proposedAt: "desc" }, { id: "desc" }],
+  })
+  const changes = rows.map(({ record, ...row }) => ({
     ...row,
     record: recordFormat.open(record),
-    version: versions[0] ?? null,
+    version: versions.find(({ lateChangeIds }) => lateChangeIds.includes(row.id)) ?? null,
   }))
   return { event: access.event, changes }
-}
-
-export type ToCheck = {
-  event: EventHead
-  versionId: string
-  /** The number it gets when it is published. */
-  number: number
-  record: ChangeRecord
-  byName: string
-  at: Date
-  /** Everybody whose part changes, with how. */
-  told: number
-  /** Why it was published already, to be checked afterwards; null while it waits. */
-  ahead: string | null
-}
-
-/** An urgent change waits for somebody else, before or after it is published. */
-const TO_CHECK = {
-  urgent: true,
-  OR: [{ status: "PROPOSED" as const }, { status: "PUBLISHED" as const, checkedAt: null }],
-}
-
-/**
- * The urgent change that waits to be checked in an event. Null when there is none, or when the actor may not check it:
- * nobody checks their own.
- */
-export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCheck | null> {
-  const access = await eventFor(actor, eventId)
-  if (!access) return null
-  const version = await db().planVersion.findFirst({
-    where: { eventId, ...TO_CHECK, lateChangeId: { not: null } },
-    select: {
-      ...{ id: true, authorId: true, snapshot: true, lateChange: true },
-      ...{ status: true, number: true, note: true },
-    },
-    orderBy: { proposedAt: "desc" },
-  })
-  if (!version?.lateChange || !mayCheckVersion(actor, access.membership, version.authorId)) return null
-  const { record, at, byName } = version.lateChange
-  const about = { event: access.event, versionId: version.id, record: recordFormat.open(record), at, byName }
-  if (version.status === "PUBLISHED") {
-    const told = await db().noticeRecipient.count({ where: { notice: { versionId: version.id } } })
-    return { ...about, number: version.number ?? 0, told, ahead: version.note }
-  }
-  const published = await latestPublished(db(), eventId)
-  const changes = published && diffSnapshots(published.snapshot, planFormat.open(version.snapshot))
-  return { ...about, number: (published?.number ?? 0) + 1, told: changes?.size ?? 0, ahead: null }
 }

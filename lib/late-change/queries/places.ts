@@ -25,6 +25,7 @@ const search = runAside("lib/arrangement/queries/without-room", { rearrangedWith
 
 type Found = {
   readonly lines: Partial<ChangeLines>
+  readonly told: readonly Named[]
   readonly subject: Named & { readonly group: string }
   readonly meetings: readonly MeetingPlan[]
 }
@@ -70,8 +71,8 @@ export async function newPlaces(before: Before, ask: ChangeAsk, now: Date, tx: T
       }),
       halls: await hallLines(before, moved.meetings, tx),
       conflicts: arising.slice(0, LISTED).map((finding) => findingSentence(finding, prepared)),
-      told: { count: numbers.size, names: [...numbers].slice(0, LISTED).flatMap((at) => people[at]?.name ?? []) },
     },
+    told: [...numbers].flatMap((at) => people[at] ?? []),
     subject,
     meetings: moved.meetings,
   }

@@ -5,6 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { changeInput } from "@/lib/seating/queries/change"
 import { type SeatingSituation, situationsIn } from "@/lib/seating/queries/situation"
+import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import { proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/propose"
 import { outOf } from "@/lib/seating/rules/change/sort-out"
 import { sharedChange } from "@/lib/seating/rules/shared-hall"
@@ -29,7 +30,7 @@ export async function seatsLines(
   change: SeatChange,
   { chosen: wanted, compared }: { chosen: Seats; compared: string | null },
   tx: Tx,
-): Promise<SeatsLine[]> {
+): Promise<{ seats: SeatsLine[]; solved: Map<string, SolvedPlan> }> {
   const situations = await situationsIn({ eventId: event.id, meetings, participants, presence }, null, tx)
   const nameOf = nameIn(participants)
   const changed = new Set(
@@ -37,7 +38,8 @@ export async function seatsLines(
   )
   const concerned = outOf(change)
   const broken = new Set(change.broken)
-  return situations.flatMap((situation) => {
+  const solved = new Map<string, SolvedPlan>()
+  const seats = situations.flatMap((situation): SeatsLine | [] => {
     const { meeting, hall, plan } = situation
     if (!hall || !plan) return []
     const { hallFrom } = plan
@@ -49,6 +51,7 @@ export async function seatsLines(
     const known = { ...situation, hall, plan }
     const method = wanted[meeting.id] ?? "recommended"
     const [chosen] = method === "none" ? [] : solutions(event, known, change, [method])
+    if (chosen) solved.set(plan.id, { revision: plan.revision, proposal: chosen })
     const cards = chosen?.cards ?? []
     // A seat that nobody has is still closed.
     if (cards.length === 0 && method !== "none" && broken.size === 0) return []
@@ -65,6 +68,7 @@ export async function seatsLines(
       others: others.map((one) => ({ method: one.method, cards: one.cards.length })),
     }
   })
+  return { seats, solved }
 }
 
 const NO_CARDS = { cards: [], strip: null, findings: 0, others: [] }

@@ -1,22 +1,24 @@
 import { createHash } from "node:crypto"
 import type { EventHead } from "@/lib/events/schema"
-import { meetingPlansOf } from "@/lib/meetings/queries/plan"
+import { type KnownPlan, readPlan } from "@/lib/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/meetings/schema"
-import { participantsOf } from "@/lib/people/queries/participants"
 import type { Participant } from "@/lib/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/presence/queries/presence"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { scopeOfPart } from "@/lib/presence/rules/scope"
+import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import { NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
 import { insteadLines, meetingsOf, quorumLines, stillToCome, toldOf, touchedOf } from "../rules/touched"
 import type { ChangeAsk } from "../schema"
 import type { ChangeLines, Named } from "../schema/lines"
 import { brokenSeat } from "./broken-seat"
+import { cardTaskLines } from "./card-tasks"
 import { newPlaces } from "./places"
 import { reprintLines, seatsLines } from "./seats-lines"
+import { toldLine } from "./told"
 
 export type WorkedOut = {
   readonly lines: ChangeLines
@@ -27,6 +29,8 @@ export type WorkedOut = {
   readonly meetings: readonly MeetingPlan[]
   /** The change as the seating plans see it; a newcomer is NEWCOMER. */
   readonly change: SeatChange
+  /** How the seats change, by the id of the plan. */
+  readonly solved?: ReadonlyMap<string, SolvedPlan>
   readonly participants: readonly Participant[]
   /** All meetings, as they were. */
   readonly plans: readonly MeetingPlan[]
@@ -39,17 +43,27 @@ export type Before = {
   readonly plans: readonly MeetingPlan[]
   readonly presence: Presence
 }
-type Found = Omit<WorkedOut, "shown" | "lines" | "plans"> & { readonly lines: Partial<ChangeLines> }
+type Found = Omit<WorkedOut, "shown" | "lines" | "plans"> & {
+  readonly lines: Partial<ChangeLines>
+  readonly told: readonly Named[]
+}
 
-const NO_LINES: ChangeLines = {
-  ...{ meetings: [], seats: [], instead: [], quorum: [], tasks: [], told: { count: 0, names: [] } },
-  ...{ places: [], halls: [], conflicts: [], nowhere: [], deadlines: 0 },
+const NO_LINES = {
+  seats: [],
+  instead: [],
+  quorum: [],
+  tasks: [],
+  places: [],
+  halls: [],
+  conflicts: [],
+  nowhere: [],
+  deadlines: 0,
 }
 
 /**
  * What a change touches in all meetings to come, worked out as if it had happened. Writes nothing. Null when there is no
- * such person, seat, meeting, room or day. `compared`: the meeting for which all solutions are compared. Callers check
- * permissions.
+ * such person, seat, meeting, room or day. `compared`: the meeting for which all solutions are compared. `read`: the plan,
+ * if it has been read already. Callers check permissions.
  */
 export async function workOut(
   event: EventHead,
@@ -57,13 +71,20 @@ export async function workOut(
   now: Date,
   compared: string | null = null,
   tx: Tx = db(),
+  read?: KnownPlan,
 ): Promise<WorkedOut | null> {
-  const participants = await participantsOf(event.id, tx)
-  const plans = await meetingPlansOf(event.id, tx)
+  const { meetings: plans, roster } = read ?? (await readPlan(event, tx))
+  const { participants } = await roster()
   const presence = await presenceOf(event.id, tx)
   const found = await foundFor({ event, participants, plans, presence }, ask, now, compared, tx)
   if (!found) return null
-  const lines = { ...NO_LINES, meetings: found.meetings.map(touchedOf), ...found.lines }
+  const lines: ChangeLines = {
+    ...NO_LINES,
+    ...found.lines,
+    meetings: found.meetings.map(touchedOf),
+    cardTasks: await cardTaskLines(event.id, found.lines.seats ?? [], now, tx),
+    told: await toldLine(found.told, tx),
+  }
   return { ...found, lines, plans, shown: digest(lines) }
 }
 
@@ -91,9 +112,9 @@ async function ofPerson(
   const scope = "scope" in happened ? scopeOfPart(happened.scope, event) : null
   const meetings = meetingsOf(subject.id, plans, later.roster, scope, now)
   const ground = { meetings, participants: after.participants, presence: after.presence }
-  const seats =
+  const { seats, solved } =
     happened.what === "details"
-      ? await reprintLines(event, ground, subject.id, tx)
+      ? { seats: await reprintLines(event, ground, subject.id, tx), solved: undefined }
       : await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
   const away = happened.what === "leave" || happened.what === "substitute"
   const instead = away ? insteadLines(subject, meetings, later.roster, after.presence, ask.instead) : []
@@ -107,11 +128,17 @@ async function ofPerson(
     : []
   return {
     lines: {
-      ...{ seats, instead, tasks, told: toldOf(seats, instead, subject.id) },
+      seats,
+      instead,
+      tasks,
       quorum: away ? quorumLines(meetings, inOffice, before, later) : [],
     },
     subject: { id: subject.id, name: subject.name, group: subject.groupName },
-    ...{ meetings, change, participants },
+    told: toldOf(seats, instead, subject.id),
+    meetings,
+    change,
+    solved,
+    participants,
   }
 }
 
@@ -127,11 +154,15 @@ async function ofSeat(
   const meetings = plans.filter((meeting) => seat.meetingIds.has(meeting.id) && stillToCome(meeting, now))
   const change = { ...NO_SEATS, broken: [seat.id] }
   const ground = { meetings, participants, presence }
-  const seats = await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
+  const { seats, solved } = await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
   return {
-    lines: { seats, told: toldOf(seats, [], "") },
+    lines: { seats },
     subject: { id: seat.id, name: seat.name, group: "" },
-    ...{ meetings, change, participants },
+    told: toldOf(seats, [], ""),
+    meetings,
+    change,
+    solved,
+    participants,
   }
 }
 

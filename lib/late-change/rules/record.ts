@@ -1,5 +1,7 @@
+import type { Touched } from "@/lib/publishing/rules/limited"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import type { WhatHappened } from "../schema"
+import { isOfPlace } from "../schema"
 import type { ChangeLines, Named } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { NEWCOMER } from "./suppose"
@@ -48,3 +50,28 @@ export function recordOf(
     ),
   }
 }
+
+/** What has to be published for these changes. */
+export function touchedBy(records: readonly ChangeRecord[]): Touched {
+  const meetingsIn = (area: "meetings" | "places" | "instead"): Set<string> =>
+    new Set(records.flatMap((record) => record[area].map(({ meetingId }) => meetingId)))
+  return {
+    meetingIds: meetingsIn("meetings"),
+    movedIds: meetingsIn("places"),
+    recastIds: meetingsIn("instead"),
+    personIds: new Set(records.flatMap(subjectsOf)),
+  }
+}
+
+const subjectsOf = ({ what, subject, newcomer }: ChangeRecord): string[] => [
+  ...(isOfPlace(what) ? [] : [subject.id]),
+  ...(newcomer ? [newcomer.id] : []),
+]
+
+/** Participation ids of those the change is about, and of those whose cards are touched. */
+export const peopleNamed = (record: ChangeRecord): string[] => [
+  ...new Set([
+    ...subjectsOf(record),
+    ...record.seats.flatMap(({ cards }) => cards.map((card) => card.participationId)),
+  ]),
+]

@@ -7,7 +7,7 @@ import type { Participant } from "@/lib/people/schema"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/presence/rules/meeting-lists"
 import { type PresenceScope, scopeCovers } from "@/lib/presence/rules/scope"
-import type { ChangeLines, InsteadLine, MeetingTouched, Named, QuorumLine, SeatsLine } from "../schema/lines"
+import type { InsteadLine, MeetingTouched, Named, QuorumLine, SeatsLine } from "../schema/lines"
 
 export const touchedOf = ({ id: meetingId, title, from }: MeetingPlan): MeetingTouched => ({
   ...{ meetingId, title, startsAt: from === null ? null : fromMinutes(from).toISOString() },
@@ -48,9 +48,7 @@ export function insteadLines(
   chosen: Readonly<Record<string, string>>,
 ): InsteadLine[] {
   return meetings.flatMap((meeting) => {
-    const named = (role: "CHAIR" | "SPEAK"): boolean =>
-      meeting.scopes.some((item) => item.role === role && item.participationId === person.id)
-    const role = named("CHAIR") ? "CHAIR" : named("SPEAK") || speaks(person, meeting) ? "SPEAK" : null
+    const role = namedRole(person, meeting)
     if (!role) return []
     const busy = resolveScope(meeting.scopes, roster, ["CHAIR", "SPEAK"])
     const colleague = (one: Participant): number =>
@@ -69,9 +67,13 @@ export function insteadLines(
   })
 }
 
-/** Whether the agenda names the person as speaker of an item. */
-const speaks = ({ name }: Participant, { agenda }: MeetingPlan): boolean =>
-  agenda.some((item) => item.speaker.includes(name))
+/** Whether a meeting names the person as its chair, or as a speaker in its scope or its agenda. */
+export function namedRole({ id, name }: Named, { scopes, agenda }: MeetingPlan): "CHAIR" | "SPEAK" | null {
+  const named = (role: "CHAIR" | "SPEAK"): boolean =>
+    scopes.some((item) => item.role === role && item.participationId === id)
+  if (named("CHAIR")) return "CHAIR"
+  return named("SPEAK") || agenda.some((item) => item.speaker.includes(name)) ? "SPEAK" : null
+}
 
 const nameOf = ({ id, name }: Participant): Named => ({ id, name })
 
@@ -93,19 +95,12 @@ export function quorumLines(
   })
 }
 
-/** As many names as a page lists. */
-const NAMED = 6
-
 /** Those who hear of it: whose seat changes, and who chairs or speaks instead. Not the person it is about. */
-export function toldOf(
-  seats: readonly SeatsLine[],
-  instead: readonly InsteadLine[],
-  subjectId: string,
-): ChangeLines["told"] {
+export function toldOf(seats: readonly SeatsLine[], instead: readonly InsteadLine[], subjectId: string): Named[] {
   const told = new Map<string, string>()
   for (const { method, cards } of seats)
     for (const { participationId, name, to } of cards) if (to && method !== "print") told.set(participationId, name)
   for (const { chosen } of instead) if (chosen) told.set(chosen.id, chosen.name)
   told.delete(subjectId)
-  return { count: told.size, names: [...told.values()].slice(0, NAMED) }
+  return [...told].map(([id, name]) => ({ id, name }))
 }

@@ -88,6 +88,18 @@ export type InsteadLine = MeetingTouched & {
 /** How many deputies are expected at a meeting with a quorum. */
 export type QuorumLine = MeetingTouched & { readonly before: number; readonly after: number; readonly needed: number }
 
+/** The task of moving the cards of some meetings. `meetingId`: the first of them. `dueAt`: ISO instant. */
+export type CardTaskLine = {
+  readonly meetingId: string
+  readonly meetings: number
+  readonly cards: number
+  readonly owner: Named | null
+  readonly dueAt: string | null
+}
+
+/** Some people; the first of them by name. */
+export type Several = { readonly count: number; readonly names: readonly string[] }
+
 /** What one change touches, in all areas. */
 export type ChangeLines = PlacesLines & {
   readonly meetings: readonly MeetingTouched[]
@@ -96,6 +108,7 @@ export type ChangeLines = PlacesLines & {
   readonly quorum: readonly QuorumLine[]
   /** Tasks that lose their owner. */
   readonly tasks: readonly { readonly id: string; readonly title: string }[]
-  /** Who hears of it because their own part changes; the first of them by name. */
-  readonly told: { readonly count: number; readonly names: readonly string[] }
+  readonly cardTasks: readonly CardTaskLine[]
+  /** Who hears of it because their own part changes. All see it on their page; `mailed` of them also get a mail. */
+  readonly told: Several & { readonly mailed: number }
 }

@@ -1,19 +1,17 @@
 import { writeAudit } from "@/lib/audit/store"
-import { eventFor } from "@/lib/events/queries/access"
-import { type DraftRefusal, openDraft } from "@/lib/events/store/draft"
+import type { DraftRefusal } from "@/lib/events/store/draft"
 import { actorId, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { draftBefore, type ProposeRefusal, proposeLimited } from "@/lib/publishing/store/propose"
+import type { ProposeRefusal } from "@/lib/publishing/store/propose"
 import { publish } from "@/lib/publishing/store/publish"
 import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
-import { keepNoSteps } from "@/lib/steps/store/keep"
 import { workOut } from "../queries/work-out"
 import { recordOf } from "../rules/record"
 import { isToPerson } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
 import { raiseCardTasks } from "./card-tasks"
+import { changeTransaction, proposeChanges } from "./propose"
 import { NOTHING, type PeopleRefusal, writePeople } from "./write-people"
 import { type PlacesRefusal, writePlaces } from "./write-places"
 import { writeSeats } from "./write-seats"
@@ -38,70 +36,44 @@ export async function confirmChange(
   ask: ConfirmChange,
   now: Date,
 ): Promise<Outcome<Confirmed, ConfirmRefusal>> {
-  const access = await eventFor(actor, ask.eventId)
-  const known = access && (await draftBefore(access.event))
-  return ledgerTransaction(
-    async (tx): Promise<Outcome<Confirmed, ConfirmRefusal>> => {
-      const opened = await openDraft(tx, actor, ask.eventId, "run")
-      if (!opened.ok) return opened
-      // It is taken back as a whole (undo.ts).
-      keepNoSteps(tx)
-      const { event } = opened.value
-      if (ask.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
-      const worked = await workOut(event, ask, now, null, tx)
-      if (!worked) return refuse({ code: "nothing_known" })
-      if (worked.shown !== ask.shown) return refuse({ code: "change_looks_different" })
-      const before = known?.revision === event.draftRevision ? known : await draftBefore(event, tx)
-      const { happened } = ask
-      const people = isToPerson(happened)
-        ? await writePeople(tx, actor, opened.value, happened, worked, now)
-        : accept(NOTHING)
-      if (!people.ok) return people
-      const places = await writePlaces(tx, actor, event, happened, worked, now)
-      if (!places.ok) return places
-      const seats = await writeSeats(tx, actor, event.id, worked, people.value.newcomerId)
-      if (!seats.ok) return seats
-      const tasks = await raiseCardTasks(tx, actor, event, worked, now)
-      const { closureId, before: plansBefore } = places.value
-      const record = recordOf(happened, worked, { ...people.value, tasks, closureId })
-      const change = await tx.lateChange.create({
-        data: {
-          eventId: event.id,
-          subjectName: worked.subject.name,
-          record: recordFormat.freeze(record),
-          before: plansBefore.length === 0 ? undefined : keptPlansFormat.freeze({ plans: [...plansBefore] }),
-          at: now,
-          byId: actorId(actor),
-          byName: actor.name,
-        },
-        select: { id: true },
-      })
-      await writeAudit(tx, actor, {
+  return changeTransaction<Confirmed, ConfirmRefusal>(actor, ask.eventId, async (tx, opened) => {
+    const { event } = opened
+    if (ask.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
+    const worked = await workOut(event, ask, now, null, tx, opened.read)
+    if (!worked) return refuse({ code: "nothing_known" })
+    if (worked.shown !== ask.shown) return refuse({ code: "change_looks_different" })
+    const { happened } = ask
+    const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
+    if (!people.ok) return people
+    const places = await writePlaces(tx, actor, event, happened, worked, now)
+    if (!places.ok) return places
+    const seats = await writeSeats(tx, actor, event.id, worked, people.value.newcomerId)
+    if (!seats.ok) return seats
+    const tasks = ask.cardTasks ? await raiseCardTasks(tx, actor, event, worked) : []
+    const { closureId, before: plansBefore } = places.value
+    const record = recordOf(happened, worked, { ...people.value, tasks, closureId })
+    const change = await tx.lateChange.create({
+      data: {
         eventId: event.id,
-        action: "change.confirm",
-        subject: { kind: "change", id: change.id, title: worked.subject.name },
-        after: { what: happened.what, meetings: worked.meetings.map(({ title }) => title) },
-      })
-      const changed = await eventFor(actor, event.id, tx)
-      if (!ask.publish || !changed) return accept({ eventId: event.id, changeId: change.id, versionId: null })
-      const proposed = await proposeLimited(
-        tx,
-        actor,
-        changed.event,
-        {
-          meetingIds: worked.meetings.map(({ id }) => id),
-          personIds: [worked.subject.id, people.value.newcomerId ?? ""].filter(Boolean),
-          note: ask.ahead,
-          lateChangeId: change.id,
-          before,
-        },
-        now,
-      )
-      if (!proposed.ok) return proposed
-      if (ask.ahead !== "" && proposed.value)
-        await publish(tx, actor, changed.event, proposed.value.versionId, now, null)
-      return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value?.versionId ?? null })
-    },
-    { timeoutMs: 60_000 },
-  )
+        subjectName: worked.subject.name,
+        record: recordFormat.freeze(record),
+        before: plansBefore.length === 0 ? undefined : keptPlansFormat.freeze({ plans: [...plansBefore] }),
+        at: now,
+        byId: actorId(actor),
+        byName: actor.name,
+      },
+      select: { id: true },
+    })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "change.confirm",
+      subject: { kind: "change", id: change.id, title: worked.subject.name },
+      after: { what: happened.what, meetings: worked.meetings.map(({ title }) => title) },
+    })
+    const proposal = { changeId: change.id, goesOut: true, note: ask.ahead }
+    const proposed = ask.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
+    if (!proposed.ok) return proposed
+    if (ask.ahead !== "" && proposed.value) await publish(tx, actor, event, proposed.value, now, null)
+    return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value })
+  })
 }

@@ -6,9 +6,8 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { changesOf } from "../queries/desk"
+import { peopleNamed } from "../rules/record"
 import { changeSheet } from "../rules/sheet"
-import { isOfPlace } from "../schema"
-import type { ChangeRecord } from "../schema/record"
 
 /**
  * Everything on paper that one late change needs, as one PDF in the order in which it is carried round: what has changed,
@@ -38,6 +37,7 @@ export async function printChange(
     actor,
     eventId,
     {
+      subjectId: changeId,
       version: source,
       first: (paper) => ({ template: "late-change", data: changeSheet(paper, record, listed) }),
       people: peopleNamed(record),
@@ -49,12 +49,3 @@ export async function printChange(
     when,
   )
 }
-
-/** Whom the change is about, and whose cards are touched. */
-const peopleNamed = ({ what, subject, newcomer, seats }: ChangeRecord): string[] => [
-  ...new Set([
-    ...(isOfPlace(what) ? [] : [subject.id]),
-    ...(newcomer ? [newcomer.id] : []),
-    ...seats.flatMap(({ cards }) => cards.map((card) => card.participationId)),
-  ]),
-]

@@ -1,19 +1,17 @@
 import { writeAudit } from "@/lib/audit/store"
-import { eventFor } from "@/lib/events/queries/access"
-import { type DraftRefusal, openDraft } from "@/lib/events/store/draft"
+import type { DraftRefusal } from "@/lib/events/store/draft"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { ledgerTransaction } from "@/lib/ledger/store/transaction"
 import { standInAt } from "@/lib/meetings/store/stand-in"
 import { type EditRefusal, patchParticipant } from "@/lib/people/store/edit"
 import { setRanks } from "@/lib/people/store/ranks"
 import { removeParticipants } from "@/lib/people/store/remove"
 import type { Tx } from "@/lib/platform/db"
 import { endPresence, lockPresence } from "@/lib/presence/store/say"
-import { draftBefore, type ProposeRefusal, proposeLimited } from "@/lib/publishing/store/propose"
+import type { ProposeRefusal } from "@/lib/publishing/store/propose"
 import { moveSeats } from "@/lib/seating/store/move"
-import { keepNoSteps } from "@/lib/steps/store/keep"
 import { type ChangeRecord, recordFormat } from "../schema/record"
+import { changeTransaction, proposeChanges } from "./propose"
 import { movePlacesBack, type PlacesBackRefusal } from "./undo-places"
 
 export type UndoRefusal =
@@ -24,6 +22,8 @@ export type UndoRefusal =
   | { readonly code: "no_such_change" }
   | { readonly code: "undone_already" }
 
+type Undone = { eventId: string; versionId: string | null }
+
 /**
  * Takes a late change back: everybody sits, chairs and comes as before. Refuses when somebody has been seated elsewhere
  * since, so that nobody's later work is lost. What was published already is proposed anew without the change.
@@ -32,64 +32,32 @@ export async function undoChange(
   actor: Actor,
   { eventId, changeId }: { eventId: string; changeId: string },
   now: Date,
-): Promise<Outcome<{ eventId: string; versionId: string | null }, UndoRefusal>> {
-  const seen = await eventFor(actor, eventId)
-  const known = seen && (await draftBefore(seen.event))
-  return ledgerTransaction(
-    async (tx): Promise<Outcome<{ eventId: string; versionId: string | null }, UndoRefusal>> => {
-      const opened = await openDraft(tx, actor, eventId, "run")
-      if (!opened.ok) return opened
-      keepNoSteps(tx)
-      const change = await tx.lateChange.findFirst({
-        where: { id: changeId, eventId },
-        include: { versions: { select: { id: true, status: true } } },
-      })
-      if (!change) return refuse({ code: "no_such_change" })
-      if (change.undoneAt) return refuse({ code: "undone_already" })
-      const record = recordFormat.open(change.record)
-      const open = change.versions.filter(({ status }) => status === "PROPOSED" || status === "CHECKED")
-      await tx.planVersion.updateMany({
-        where: { id: { in: open.map(({ id }) => id) } },
-        data: { status: "WITHDRAWN" },
-      })
-      const { draftRevision } = opened.value.event
-      const before = known?.revision === draftRevision ? known : await draftBefore(opened.value.event, tx)
-      const moved = await movePlacesBack(tx, actor, eventId, record, change.before)
-      if (!moved.ok) return moved
-      const back = await putBack(tx, actor, eventId, record, now)
-      if (!back.ok) return back
-      const ranks = new Map(
-        record.ranks.flatMap(({ participationId, rank }) => (rank ? [[participationId, rank]] : [])),
-      )
-      const ranked = await setRanks(tx, actor, opened.value, ranks)
-      if (!ranked.ok) return ranked
-      await tx.task.deleteMany({ where: { id: { in: record.tasks.map(({ id }) => id) }, eventId, status: "OPEN" } })
-      await tx.lateChange.update({ where: { id: changeId }, data: { undoneAt: now, undoneByName: actor.name } })
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "change.undo",
-        subject: { kind: "change", id: changeId, title: change.subjectName },
-      })
-      const published = change.versions.some(({ status }) => status === "PUBLISHED")
-      const access = published ? await eventFor(actor, eventId, tx) : null
-      if (!access) return accept({ eventId, versionId: null })
-      const proposed = await proposeLimited(
-        tx,
-        actor,
-        access.event,
-        {
-          meetingIds: record.meetings.map(({ meetingId }) => meetingId),
-          personIds: [record.subject.id, record.newcomer?.id ?? ""].filter(Boolean),
-          note: "",
-          lateChangeId: changeId,
-          before,
-        },
-        now,
-      )
-      return proposed.ok ? accept({ eventId, versionId: proposed.value?.versionId ?? null }) : proposed
-    },
-    { timeoutMs: 60_000 },
-  )
+): Promise<Outcome<Undone, UndoRefusal>> {
+  return changeTransaction<Undone, UndoRefusal>(actor, eventId, async (tx, opened) => {
+    const change = await tx.lateChange.findFirst({ where: { id: changeId, eventId } })
+    if (!change) return refuse({ code: "no_such_change" })
+    if (change.undoneAt) return refuse({ code: "undone_already" })
+    const record = recordFormat.open(change.record)
+    const moved = await movePlacesBack(tx, actor, eventId, record, change.before)
+    if (!moved.ok) return moved
+    const back = await putBack(tx, actor, eventId, record, now)
+    if (!back.ok) return back
+    const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
+    const ranked = await setRanks(tx, actor, opened, ranks)
+    if (!ranked.ok) return ranked
+    await tx.task.deleteMany({ where: { id: { in: record.tasks.map(({ id }) => id) }, eventId, status: "OPEN" } })
+    await tx.lateChange.update({ where: { id: changeId }, data: { undoneAt: now, undoneByName: actor.name } })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "change.undo",
+      subject: { kind: "change", id: changeId, title: change.subjectName },
+    })
+    const published = await tx.planVersion.count({
+      where: { eventId, status: "PUBLISHED", lateChangeIds: { has: changeId } },
+    })
+    const proposed = await proposeChanges(tx, actor, opened, { changeId, goesOut: published > 0, note: "" }, now)
+    return proposed.ok ? accept({ eventId, versionId: proposed.value }) : proposed
+  })
 }
 
 /** People, chairs and seats as before. Somebody who joined leaves the list, with their seats. */

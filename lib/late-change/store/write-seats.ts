@@ -5,7 +5,7 @@ import { standInAt } from "@/lib/meetings/store/stand-in"
 import type { Tx } from "@/lib/platform/db"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
-import { changeSeats } from "@/lib/seating/store/change"
+import { changeSeats, changeSeatsAsSolved } from "@/lib/seating/store/change"
 import type { WorkedOut } from "../queries/work-out"
 import { NEWCOMER } from "../rules/suppose"
 
@@ -14,7 +14,7 @@ export async function writeSeats(
   tx: Tx,
   actor: Actor,
   eventId: string,
-  { lines, change, subject }: WorkedOut,
+  { lines, change, subject, solved }: WorkedOut,
   newcomerId: string | null,
 ): Promise<Outcome<null, SeatingRefusal | MeetingRefusal>> {
   for (const { meetingId, chosen } of lines.instead) {
@@ -33,7 +33,10 @@ export async function writeSeats(
     const shown = cards.map(({ participationId, from, to }) => ({
       ...{ participationId: own(participationId), from: from?.seatId ?? null, to: to?.seatId ?? null },
     }))
-    const done = await changeSeats(tx, actor, { eventId, planId, change: known, method, shown })
+    const ask = { eventId, planId, change: known, method, shown }
+    // A newcomer had no id yet when it was solved.
+    const solution = newcomerId === null ? solved?.get(planId) : undefined
+    const done = await (solution ? changeSeatsAsSolved(tx, actor, ask, solution) : changeSeats(tx, actor, ask))
     if (!done.ok) return done
   }
   return accept(null)

@@ -1,6 +1,6 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
-import { db } from "@/lib/platform/db"
+import { db, PREPARED } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Standing, standingOf } from "@/lib/presence/rules/answer"
 import type { AnswerState, DecisionState } from "@/lib/presence/schema"
@@ -33,7 +33,7 @@ type Raw = Omit<InboxItem, "standing">
 /** A delegate's own notices, newest first (at most 50). What the program wrote itself is in the reader's language. */
 export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<InboxItem[]> {
   const rows = await db().$queryRaw<Raw[]>`
-    SELECT r.id AS "recipientId", n.kind::text, n.title, n.body, n."createdAt", v.number AS "versionNumber",
+    ${PREPARED} SELECT r.id AS "recipientId", n.kind::text, n.title, n.body, n."createdAt", v.number AS "versionNumber",
       n."wantsAnswer", n."answerBy", r."readAt", ${ANSWER_COLUMNS}
     FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}

@@ -6,14 +6,14 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 
 /**
- * Stores new ranks (participation id → rank, 1 first) in a transaction that has opened the event's draft, because a new
+ * Stores new ranks (participation id → rank, 1 first, null for none) in a transaction that has opened the event's draft, because a new
  * rank also moves seats. Requires the right to edit people. Refusals: not_allowed.
  */
 export async function setRanks(
   tx: Tx,
   actor: Actor,
   { event, membership }: EventAccess,
-  ranks: ReadonlyMap<string, number>,
+  ranks: ReadonlyMap<string, number | null>,
 ): Promise<Outcome<null, { readonly code: "not_allowed" }>> {
   if (!mayEditArea(actor, membership, "people")) return refuse({ code: "not_allowed" })
   const rows = await tx.participation.findMany({

@@ -1,4 +1,5 @@
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
+import { pick } from "@/lib/kernel/pick"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
 function replaced<T extends { readonly id: string }>(
@@ -42,4 +43,47 @@ export function limitedPlan(
     meetings: replaced(published.meetings, draft.meetings, meetingIds),
     seating: [...published.seating.filter(({ meetingId }) => !meetingIds.has(meetingId)), ...seating],
   }
+}
+
+/** What late changes have touched. */
+export type Touched = {
+  /** Meetings with other people or seats, including the following. */
+  readonly meetingIds: ReadonlySet<string>
+  /** Meetings at another time or in another room. */
+  readonly movedIds: ReadonlySet<string>
+  /** Meetings with another chair or speaker. */
+  readonly recastIds: ReadonlySet<string>
+  readonly personIds: ReadonlySet<string>
+}
+
+/**
+ * The published plan with late changes. Of the meetings they touch it takes from the draft who comes and who sits where;
+ * time, room, chair and agenda only where the changes are about these. Meetings that were never published stay so.
+ */
+export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
+  const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
+  const meetings = published.meetings.flatMap(({ away: _, ...old }) => {
+    const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
+    if (!fresh) return []
+    return {
+      ...old,
+      ...pick(fresh, ["attend", "chair", "speak", "serve"]),
+      ...(fresh.away ? { away: fresh.away } : {}),
+      ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
+      ...(touched.recastIds.has(old.id) ? pick(fresh, ["chairText", "agenda"]) : {}),
+    }
+  })
+  const seating = meetings.flatMap(({ id, roomId, away = [] }) => {
+    const seatsIn = (plan: PlanSnapshot) => plan.seating.filter(({ meetingId }) => meetingId === id)
+    if (roomId === drafted.get(id)?.roomId) return seatsIn(draft)
+    // The draft's seats are in a room that has not been published.
+    const absent = new Set(away.map(({ participationId }) => participationId))
+    return seatsIn(published).map((old) => ({
+      ...old,
+      seats: old.seats.filter((seat) => !absent.has(seat.participationId)),
+    }))
+  })
+  const rooms = draft.rooms.filter(({ id }) => !published.rooms.some((room) => room.id === id))
+  const meetingIds = new Set(meetings.map(({ id }) => id))
+  return limitedPlan(published, { ...draft, meetings, seating, rooms }, meetingIds, touched.personIds)
 }

@@ -3,7 +3,7 @@ import { mayCheckVersion } from "@/lib/events/policy"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
-import { lockVersion, type VersionRefusal } from "./lock"
+import { isAuthorOf, lockVersion, type VersionRefusal } from "./lock"
 
 export type CheckAfterRefusal =
   | VersionRefusal
@@ -25,7 +25,7 @@ export const checkAfterwards = (
     const locked = await lockVersion(tx, actor, versionId)
     if (!locked.ok) return locked
     const { event, membership, version } = locked.value
-    if (version.authorId === actorId(actor)) return refuse({ code: "own_proposal" })
+    if (isAuthorOf(actor, version)) return refuse({ code: "own_proposal" })
     if (!mayCheckVersion(actor, membership, version.authorId)) return refuse({ code: "not_allowed" })
     if (version.status !== "PUBLISHED" || !version.urgent) return refuse({ code: "not_urgent" })
     if (version.checkedAt) return refuse({ code: "already_checked" })

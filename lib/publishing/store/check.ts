@@ -4,7 +4,7 @@ import { decideStep, type FlowRefusal } from "@/lib/itineraries/rules/flow"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { type LockedVersion, lockVersion, type VersionRefusal } from "./lock"
+import { isAuthorOf, type LockedVersion, lockVersion, type VersionRefusal } from "./lock"
 
 export type StepRefusal = VersionRefusal | FlowRefusal
 
@@ -34,6 +34,7 @@ export async function checkLocked(
   if (!own && !mayCheckVersion(actor, membership, version.authorId)) return refuse({ code: "not_allowed" })
   const step = decideStep(version, "check", actorId(actor))
   if (!step.ok) return step
+  if (isAuthorOf(actor, version)) return refuse({ code: "own_proposal" })
   const data = { status: "CHECKED" as const, checkerId: actorId(actor), checkerName: actor.name, checkedAt: now }
   await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
   const subject = { kind: "version", id: versionId, title: event.title }

@@ -3,6 +3,7 @@ import type { EventAccess } from "@/lib/events/queries/access"
 import { lockEvent } from "@/lib/events/store/lock"
 import type { VersionStatus } from "@/lib/itineraries/rules/flow"
 import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 
@@ -25,6 +26,7 @@ type VersionRow = {
   number: number | null
   status: VersionStatus
   authorId: string
+  coAuthorIds: string[]
   authorName: string
   draftRevision: number
   urgent: boolean
@@ -53,6 +55,7 @@ export async function lockVersion(
       number: true,
       status: true,
       authorId: true,
+      coAuthorIds: true,
       authorName: true,
       draftRevision: true,
       urgent: true,
@@ -61,3 +64,7 @@ export async function lockVersion(
   })
   return version ? accept({ ...locked.value, version }) : refuse({ code: "no_such_version" })
 }
+
+/** Whether the actor has entered a part of this version, so that somebody else has to check it. */
+export const isAuthorOf = (actor: Actor, { authorId, coAuthorIds }: VersionRow): boolean =>
+  [authorId, ...coAuthorIds].includes(actorId(actor))

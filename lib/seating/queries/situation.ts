@@ -28,7 +28,7 @@ import {
 } from "../schema"
 import { type Constraint, storedConstraints } from "../schema/constraint"
 import type { TableSettings } from "../schema/table"
-import { storedSeats } from "./stored-seats"
+import { type ReasonsOf, storedSeats } from "./stored-seats"
 
 export type StoredPlan = {
   id: string
@@ -101,8 +101,8 @@ function storedPlan(row: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): S
 }
 
 /**
- * The seating of all meetings with a hall or a plan, in the office's order. `meetingId`: only this meeting. `people`:
- * only these participants. Callers check permissions.
+ * The seating of all meetings with a hall or a plan, in the office's order. `meetingId`: only this meeting, with the
+ * reasons for its seats. `people`: only these participants. Callers check permissions.
  */
 export async function seatingSituations(
   eventId: string,
@@ -112,7 +112,8 @@ export async function seatingSituations(
 ): Promise<SeatingSituation[]> {
   const participants = await participantsOf(eventId, tx, people)
   const meetings = await meetingPlansOf(eventId, tx, meetingId)
-  return situationsIn({ eventId, meetings, participants }, meetingId, tx)
+  const reasonsOf = meetingId === null ? [] : (people ?? "everybody")
+  return situationsIn({ eventId, meetings, participants, reasonsOf }, meetingId, tx)
 }
 
 type Known = {
@@ -121,11 +122,13 @@ type Known = {
   participants: readonly Participant[]
   /** Undefined: as stored. */
   presence?: Presence
+  /** Undefined: nobody's. */
+  reasonsOf?: ReasonsOf
 }
 
 /** The same for callers that have read the event's meetings and people already. */
 export async function situationsIn(
-  { eventId, meetings, participants, presence: known }: Known,
+  { eventId, meetings, participants, presence: known, reasonsOf = [] }: Known,
   meetingId: string | null,
   tx: Tx,
 ): Promise<SeatingSituation[]> {
@@ -137,6 +140,7 @@ export async function situationsIn(
   const taken = await storedSeats(
     tx,
     rows.flatMap(({ id, hallFromId }) => (hallFromId ? [id, hallFromId] : id)),
+    reasonsOf,
   )
   const plans = new Map(rows.map((row) => [row.meetingId, row]))
   const roomIds = chosen.flatMap((meeting) => meeting.roomId ?? [])

@@ -1,23 +1,37 @@
+import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 import { type SeatingSeat, seatReason } from "../schema"
 
-type Row = { planId: string; seats: [seatId: string, participationId: string, locked: boolean, reason: unknown][] }
+/** The seats of one plan, column by column. */
+type Row = { planId: string; seats: string[]; people: string[]; locked: boolean[]; reasons: unknown[] }
+
+/** Whose reasons are read, by participation id. They are most of what is stored, and no check or solution looks at them. */
+export type ReasonsOf = "everybody" | readonly string[]
 
 /**
  * Who sits where in these plans: plan id → seats in the order of their ids. Plans without any are missing. Callers check
  * permissions. One value for each plan, because the client takes several times as long for thousands of rows.
  */
-export async function storedSeats(tx: Tx, planIds: readonly string[]): Promise<Map<string, SeatingSeat[]>> {
+export async function storedSeats(
+  tx: Tx,
+  planIds: readonly string[],
+  reasonsOf: ReasonsOf,
+): Promise<Map<string, SeatingSeat[]>> {
   if (planIds.length === 0) return new Map()
+  const wanted =
+    reasonsOf === "everybody" ? Prisma.sql`true` : Prisma.sql`"participationId" = ANY(${[...reasonsOf]}::text[])`
   const rows = await tx.$queryRaw<Row[]>`
-    SELECT "planId", json_agg(json_build_array("seatId", "participationId", locked, reason) ORDER BY "seatId") AS seats
-    FROM "SeatAssignment" WHERE "planId" = ANY(${[...planIds]}) GROUP BY "planId"`
-  return new Map(rows.map(({ planId, seats }) => [planId, seats.map(seatOf)]))
+    SELECT plan.id AS "planId", taken.* FROM unnest(${[...new Set(planIds)]}::text[]) AS plan(id), LATERAL (
+      SELECT json_agg("seatId") AS seats, json_agg("participationId") AS people, json_agg(locked) AS locked,
+        json_agg(CASE WHEN ${wanted} THEN reason END) AS reasons
+      FROM (SELECT * FROM "SeatAssignment" WHERE "planId" = plan.id ORDER BY "seatId") seat HAVING count(*) > 0) taken`
+  return new Map(rows.map((row) => [row.planId, seatsOf(row)]))
 }
 
-const seatOf = ([seatId, participationId, locked, reason]: Row["seats"][number]): SeatingSeat => ({
-  seatId,
-  participationId,
-  locked,
-  reason: reason === null ? null : (seatReason.safeParse(reason).data ?? null),
-})
+const seatsOf = ({ seats, people, locked, reasons }: Row): SeatingSeat[] =>
+  seats.map((seatId, at) => ({
+    seatId,
+    participationId: people[at] ?? "",
+    locked: locked[at] ?? false,
+    reason: reasons[at] === null ? null : (seatReason.safeParse(reasons[at]).data ?? null),
+  }))

@@ -3,6 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { setRanks } from "@/lib/people/store/ranks"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { changeInput } from "../queries/change"
+import type { SolvedPlan, WorkedProposal } from "../rules/change/propose"
 import { proposeChange } from "../rules/change/propose"
 import { outOf } from "../rules/change/sort-out"
 import { decideMoves } from "../rules/moves"
@@ -11,6 +12,7 @@ import type { SeatMove } from "../schema"
 import type { ApplyChangeAsk, CardMove } from "../schema/change"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
+import type { OpenPlan } from "./open"
 import { openPlan } from "./open"
 import { auditMoves, planData } from "./write"
 import { writeSeats } from "./write-seats"
@@ -44,7 +46,40 @@ export async function changeSeats(
   if (shared) return refuse(shared)
   const count = differing(ask.shown, chosen.cards)
   if (count > 0) return refuse({ code: "plan_changed_meanwhile", count })
-  const moves = chosen.cards.map((card): SeatMove => ({ ...card, reason: card.to ? { code: "late_change" } : null }))
+  if (ranks.size > 0) {
+    const stored = await setRanks(tx, actor, opened.value, ranks)
+    if (!stored.ok) return stored
+  }
+  return writeChange(tx, actor, opened.value, ask, chosen)
+}
+
+/**
+ * changeSeats for a caller that has solved the change in this transaction, and has stored its ranks. Solves it again only when
+ * the plan has followed another one since.
+ */
+export async function changeSeatsAsSolved(
+  tx: Tx,
+  actor: Actor,
+  ask: ApplyChangeAsk,
+  { revision, proposal }: SolvedPlan,
+): Promise<Outcome<ChangeDone, SeatingRefusal>> {
+  if ((await tx.seatingPlan.count({ where: { id: ask.planId, revision } })) === 0) return changeSeats(tx, actor, ask)
+  const opened = await openPlan(tx, actor, ask, movesOf(proposal))
+  return opened.ok ? writeChange(tx, actor, opened.value, ask, proposal) : opened
+}
+
+const movesOf = ({ cards }: WorkedProposal): SeatMove[] =>
+  cards.map((card) => ({ ...card, reason: card.to ? { code: "late_change" } : null }))
+
+async function writeChange(
+  tx: Tx,
+  actor: Actor,
+  opened: OpenPlan,
+  ask: ApplyChangeAsk,
+  chosen: WorkedProposal,
+): Promise<Outcome<ChangeDone, SeatingRefusal>> {
+  const { situation, hall, plan } = opened
+  const moves = movesOf(chosen)
   const broken = new Set(ask.change.broken)
   const attendIds = new Set(situation.attendIds)
   const decision = decideMoves(
@@ -57,10 +92,6 @@ export async function changeSeats(
     moves,
   )
   if (!decision.ok) return decision
-  if (ranks.size > 0) {
-    const stored = await setRanks(tx, actor, opened.value, ranks)
-    if (!stored.ok) return stored
-  }
   const { leave, sit } = decision.value
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id, participationId: { in: leave } } })
   await writeSeats(tx, plan.id, sit)
@@ -69,12 +100,12 @@ export async function changeSeats(
   const data = planData({ ...plan, closed, away: awayAfter(plan, hall.geometry, moves) }, plan.settings, chosen)
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
   const { moved, made, removed } = chosen.counts
-  await auditMoves(tx, actor, opened.value, "seating.change", moves, {
+  await auditMoves(tx, actor, opened, "seating.change", moves, {
     method: ask.method,
     cards: { moved, made, removed },
     closed: ask.change.broken.length,
   })
-  await keepWhole(tx, actor, opened.value, "seating.change", moves, data)
+  await keepWhole(tx, actor, opened, "seating.change", moves, data)
   return accept({ moved, made, removed, revision: plan.revision + 1 })
 }
 

@@ -51,6 +51,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
     stranger: 401,
     params: { eventId, changeId: WORLD.changeId },
   },
+  "GET /api/events/[eventId]/change/[changeId]": { stranger: 401, params: { eventId, changeId: WORLD.changeId } },
   "GET /api/events/[eventId]/documents/links": { stranger: 401, params: { eventId }, search: "?who=all&format=xlsx" },
   "GET /api/events/[eventId]/documents/stale": { stranger: 401, params: { eventId } },
   "GET /api/health": { stranger: 200 },

@@ -32,6 +32,9 @@ export type WorkedProposal = ChangeProposal & {
   reserves: readonly SeatReserve[]
 }
 
+/** A proposal, and the revision of the plan it was worked out for. */
+export type SolvedPlan = { readonly revision: number; readonly proposal: WorkedProposal }
+
 export type Proposals = {
   proposals: WorkedProposal[]
   /** Parts of the change that are not possible. They are ignored in the proposals. */

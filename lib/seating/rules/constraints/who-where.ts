@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/people/schema"
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { SeatHallInput } from "../../schema"
@@ -22,8 +23,7 @@ export type CompanyAsk = Pick<
 /** All participants, sorted by id, so that the order of the input does not matter. */
 export function companyOf(ask: CompanyAsk): Company {
   const attending = new Set(ask.attendIds)
-  const byId = new Map(ask.participants.map((person) => [person.id, person]))
-  const people = [...attending].sort().flatMap((id) => byId.get(id) ?? [])
+  const people = byId(ask.participants).filter(({ id }) => attending.has(id))
   const { front, behind } = stagePeople(ask, new Map(), attending)
   return {
     people,
@@ -33,6 +33,8 @@ export function companyOf(ask: CompanyAsk): Company {
     onStage: new Set([...front, ...behind].map(({ person }) => person.id)),
   }
 }
+
+const byId = oncePer((people: readonly Participant[]) => [...people].sort((a, b) => (a.id < b.id ? -1 : 1)))
 
 const HAN = /^(汉|汉族|)$/u
 

@@ -3,7 +3,7 @@ import { type ChangeAsk, changeAsk, WHATS } from "@/lib/late-change/schema"
 
 type Search = Record<string, string | string[] | undefined>
 
-const choices = changeAsk.pick({ seats: true, instead: true, prefer: true })
+const choices = changeAsk.pick({ seats: true, instead: true, prefer: true, cardTasks: true })
 
 /** What happened, as it stands in the address. Names and reasons are typed later and never stand there. */
 const FIELDS = ["who", "scope", "rank", "name", "category", "groupId", "post", "phone"] as const

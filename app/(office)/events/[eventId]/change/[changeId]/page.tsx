@@ -1,12 +1,15 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { Grounds } from "@/components/change-desk/grounds"
+import { ChangeProgress } from "@/components/change-desk/progress"
 import { RecordAreas } from "@/components/change-desk/record-areas"
 import { UndoButton } from "@/components/change-desk/undo-button"
 import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { momentLabel } from "@/lib/kernel/zoned"
-import { type ChangeHead, changesOf } from "@/lib/late-change/queries/desk"
+import { changesOf } from "@/lib/late-change/queries/desk"
+import { progressOf } from "@/lib/late-change/queries/progress"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { undoChangeAction } from "../actions"
@@ -27,7 +30,7 @@ export default async function ChangeRecordPage({ params }: Props) {
   const [t, locale] = await Promise.all([getTranslations("changeDesk"), currentLocale()])
   const { zone } = found.event
   const { record, at, byName, undoneAt, undoneByName, version } = change
-  const { reason, approvedBy } = record
+  const lines = await progressOf(eventId, change)
   const paper = (meeting: string, kind: "card-changes" | "sign-in") =>
     `/api/events/${eventId}/documents/${kind}?${new URLSearchParams({ version: `${version?.number ?? "draft"}`, meeting })}`
   return (
@@ -54,21 +57,13 @@ export default async function ChangeRecordPage({ params }: Props) {
         }
       />
       <div className="grid gap-4">
-        <Callout
-          tone={undoneAt ? "amber" : version?.status === "PUBLISHED" ? "pine" : "blue"}
-          title={t("record.steps")}
-        >
-          <p className="m-0">
-            {undoneAt
-              ? t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })
-              : [t("record.written"), await versionWords(version)].join(" · ")}
-          </p>
-          {version?.status === "PUBLISHED" && version.returnReason ? (
-            <p className="m-0 text-amber">▲ {t("record.wrong", { reason: version.returnReason })}</p>
-          ) : null}
-          {reason === "" ? null : <p className="m-0">{t("record.reason", { reason })}</p>}
-          {approvedBy === "" ? null : <p className="m-0">{t("record.approvedBy", { name: approvedBy })}</p>}
-        </Callout>
+        <Grounds record={record} />
+        {undoneAt ? (
+          <Callout tone="amber">
+            {t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })}
+          </Callout>
+        ) : null}
+        {lines.length > 0 ? <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} /> : null}
         <RecordAreas
           record={record}
           zone={zone}
@@ -89,24 +84,5 @@ export default async function ChangeRecordPage({ params }: Props) {
         />
       </div>
     </>
-  )
-}
-
-async function versionWords(version: ChangeHead["version"]): Promise<string> {
-  const t = await getTranslations("changeDesk")
-  if (!version) return t("record.notProposed")
-  if (version.status === "PUBLISHED")
-    return [
-      t("record.published", { number: version.number ?? 0 }),
-      t(version.checkerName ? "record.checkedBy" : "record.toCheck", { name: version.checkerName ?? "" }),
-    ]
-      .filter(Boolean)
-      .join(" · ")
-  return t(
-    version.status === "WITHDRAWN"
-      ? "record.withdrawn"
-      : version.status === "RETURNED"
-        ? "record.returned"
-        : "record.proposed",
   )
 }

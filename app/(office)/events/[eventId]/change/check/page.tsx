@@ -1,13 +1,15 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { CheckButtons } from "@/components/change-desk/check-buttons"
+import { Grounds } from "@/components/change-desk/grounds"
 import { RecordAreas } from "@/components/change-desk/record-areas"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState } from "@/components/ui/panel"
 import { eventFor } from "@/lib/events/queries/access"
+import { listed } from "@/lib/kernel/listed"
 import { momentLabel } from "@/lib/kernel/zoned"
-import { changeToCheck } from "@/lib/late-change/queries/desk"
+import { changeToCheck } from "@/lib/late-change/queries/to-check"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { returnAction } from "../../publish/actions"
@@ -36,34 +38,46 @@ export default async function CheckChangePage({ params }: Props) {
         action={<LinkButton href={`/events/${eventId}/publish`}>{t("check.more")}</LinkButton>}
       />
     )
-  const { event, record, versionId, number, told, byName, at, ahead } = found
-  const { reason, approvedBy, subject, what, seats } = record
+  const { event, changes, versionId, number, told, besides, ahead } = found
+  const seated = new Set(changes.flatMap(({ record }) => record.seats.map(({ meetingId }) => meetingId))).size
   return (
     <div className="mx-auto max-w-2xl">
       <PageHead
         title={`${t("check.title")} · ${t("check.urgent")}`}
-        lead={t("check.by", { name: byName, time: momentLabel(at, event.zone, locale) })}
+        lead={changes.length > 1 ? t("check.several", { count: changes.length }) : undefined}
       />
       <div className="grid gap-3">
-        <section className="rounded-lg border border-line bg-white px-4 py-3">
-          <h2 className="m-0 font-bold font-serif text-[24px]">
-            {t("record.title", { name: subject.name, what: t(`whats.${what}`) })}
-          </h2>
-          <p className="m-0 text-ink-2">
-            {[
-              reason === "" ? "" : t("record.reason", { reason }),
-              approvedBy === "" ? "" : t("record.approvedBy", { name: approvedBy }),
-            ]
-              .filter(Boolean)
-              .join(" · ")}
-          </p>
-        </section>
         {ahead === null ? null : (
           <Callout tone="amber" title={t("check.after.title", { number })}>
             <p className="m-0">{t("check.after.reason", { reason: ahead })}</p>
           </Callout>
         )}
-        <RecordAreas record={record} zone={event.zone} />
+        {changes.map(({ id, record, byName, at, undone }) => (
+          <article key={id} className="grid gap-3">
+            <div className="rounded-lg border border-line bg-white px-4 py-3">
+              <h2 className="m-0 font-bold font-serif text-[24px]">
+                {t(undone ? "check.undoTitle" : "record.title", {
+                  name: record.subject.name,
+                  what: t(`whats.${record.what}`),
+                })}
+              </h2>
+              <p className="m-0 text-ink-2">
+                {t("check.by", { name: byName, time: momentLabel(at, event.zone, locale) })}
+              </p>
+              {undone ? <p className="m-0 text-amber">▲ {t("check.undoLead")}</p> : <Grounds record={record} />}
+            </div>
+            <RecordAreas record={record} zone={event.zone} />
+          </article>
+        ))}
+        {besides.count === 0 ? null : (
+          <Callout
+            tone="amber"
+            title={t("check.besides", { count: besides.count })}
+            action={<LinkButton href={`/events/${eventId}/publish`}>{t("check.more")}</LinkButton>}
+          >
+            {listed(besides.names, locale)}
+          </Callout>
+        )}
         <Callout
           tone="blue"
           title={
@@ -71,7 +85,7 @@ export default async function CheckChangePage({ params }: Props) {
           }
         />
         <Callout tone="pine" title={t("check.looked")}>
-          {seats.length === 0 ? null : <p className="m-0">✓ {t("check.lookedSeats", { count: seats.length })}</p>}
+          {seated === 0 ? null : <p className="m-0">✓ {t("check.lookedSeats", { count: seated })}</p>}
           <p className="m-0">✓ {t("check.lookedBlockers")}</p>
         </Callout>
       </div>

@@ -1,0 +1,20 @@
+import { changesOf } from "@/lib/late-change/queries/desk"
+import { progressOf } from "@/lib/late-change/queries/progress"
+import { currentActor } from "@/lib/platform/auth"
+import { route } from "@/lib/platform/route"
+
+const headers = { "Cache-Control": "no-store" }
+
+/** How far a late change has come, for its open page. */
+export const GET = route(
+  {},
+  async (_: Request, { params }: { params: Promise<{ eventId: string; changeId: string }> }) => {
+    const { eventId, changeId } = await params
+    const actor = await currentActor()
+    if (!actor) return new Response(null, { status: 401, headers })
+    const change = (await changesOf(actor, eventId, changeId))?.changes[0]
+    return change
+      ? Response.json(await progressOf(eventId, change), { headers })
+      : new Response(null, { status: 404, headers })
+  },
+)
