@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks"
 import { subscribe } from "node:diagnostics_channel"
 import type { IncomingMessage, ServerResponse } from "node:http"
+import { requestTurns } from "./request-turns"
 
 /** Who sent the request that is being answered. */
 type Asker = {
@@ -10,6 +11,8 @@ type Asker = {
   readonly address: string
   /** Aborted when the connection closes before the answer is sent. */
   readonly gone?: AbortSignal
+  /** Waits for the turn of this request among those of its user. */
+  readonly turn?: (user: string) => Promise<void>
 }
 
 // The bundles of pages, route handlers and instrumentation have modules of their own, but one global object.
@@ -23,18 +26,27 @@ export const asker = (): Readonly<Asker> | undefined => askers.getStore()
 /** Does `work` for somebody whose request another process is answering. */
 export const asking = <T>(from: Asker, work: () => T): T => askers.run(from, work)
 
-/** Tells who sent this request, once that is known. */
-export function askedBy(user: string): void {
+/** Tells who sent this request, once that is known, and waits for that user's earlier requests. */
+export async function askedBy(user: string): Promise<void> {
   const from = askers.getStore()
-  if (from) from.user = user
+  if (!from) return
+  from.user = user
+  await from.turn?.(user)
 }
 
 /** From now on every request has its asker. Call once, before the first request and after `nameSenders`. */
 export function noteAskers(): void {
+  const takeTurn = requestTurns()
   subscribe("http.server.request.start", (message) => {
     const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
     const left = new AbortController()
     response.once("close", () => response.writableFinished || left.abort())
-    askers.enterWith({ user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal })
+    const answered = new Promise<void>((resolve) => response.once("close", resolve))
+    let taken: Promise<void> | undefined
+    const turn = (user: string): Promise<void> => {
+      taken ??= takeTurn(user, answered)
+      return taken
+    }
+    askers.enterWith({ user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal, turn })
   })
 }

@@ -165,7 +165,7 @@ export const signedInUser = cache(async (): Promise<SignedInUser | null> => {
     FROM "Session" s JOIN "User" u ON u.id = s."userId" LEFT JOIN "OfficeSettings" asks ON asks.id = 'sign-in'
     WHERE s.id = ${token.sessionId} AND u.id = ${token.userId} AND u."disabledAt" IS NULL`
   if (!found) return null
-  askedBy(found.id)
+  await askedBy(found.id)
   const { seenAt, ...user } = found
   const now = realTime()
   if (now.getTime() - seenAt.getTime() > SEEN_EVERY_MS) {

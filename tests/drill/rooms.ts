@@ -1,5 +1,7 @@
 import type { BenchLine } from "../bench/line"
+import type { Sender } from "../support/post-action"
 import { postAction } from "../support/post-action"
+import { signedInClerks } from "../support/sessions"
 import type { Bounds } from "./main"
 import { served, timed, within } from "./served"
 
@@ -9,12 +11,13 @@ const DAY = 86_400_000
 
 /** 64 people book five rooms at once, two of them always the same hour. */
 export const drill = ({ seconds }: Bounds): Promise<BenchLine[]> =>
-  served(async ({ ready, product, ask }) => {
+  served(async ({ product, ask }) => {
     const rooms = await ask(`SELECT id FROM "Room" ORDER BY id LIMIT ${ROOMS}`)
+    const cookies = await signedInClerks(CLIENTS, ask)
     const answers = new Map<string, number>()
     const times: number[] = []
     const end = Date.now() + seconds * 1000
-    const client = async (_: unknown, index: number): Promise<void> => {
+    const client = async (cookie: Sender["cookie"], index: number): Promise<void> => {
       for (let turn = 0; Date.now() < end; turn++) {
         const slot = turn * (CLIENTS / 2) + (index >> 1)
         const hour = 8 + (slot % 10)
@@ -26,7 +29,7 @@ export const drill = ({ seconds }: Bounds): Promise<BenchLine[]> =>
           to: `${String(hour).padStart(2, "0")}:50`,
         }
         const { ms, value } = await timed(() =>
-          postAction({ origin: product.address, cookie: ready.cookie }, "createBookingAction", "/rooms/new", input),
+          postAction({ origin: product.address, cookie }, "createBookingAction", "/rooms/new", input),
         )
         times.push(ms)
         const told =
@@ -34,7 +37,7 @@ export const drill = ({ seconds }: Bounds): Promise<BenchLine[]> =>
         answers.set(told, (answers.get(told) ?? 0) + 1)
       }
     }
-    await Promise.all(Array.from({ length: CLIENTS }, client))
+    await Promise.all(cookies.map(client))
     const [overlaps] = await ask(`SELECT count(*)::int AS n FROM "Occupancy" a JOIN "Occupancy" b ON a.id < b.id
       AND a."subjectKind" = b."subjectKind" AND a."subjectId" = b."subjectId" AND a.exclusive AND b.exclusive
       AND a."from" < b."to" AND b."from" < a."to"`)

@@ -2,9 +2,9 @@ import { expect, test } from "vitest"
 import { product } from "@/tests/support/product"
 import { useBrowser } from "../support/browser"
 import { randomOf } from "../support/random"
+import { signedInClerks } from "../support/sessions"
 import { rows } from "./steps/database"
-import { actionId, callAction, cookiesOf } from "./steps/server-action"
-import { signedIn } from "./steps/sign-in"
+import { actionId, callAction } from "./steps/server-action"
 
 useBrowser()
 
@@ -95,14 +95,12 @@ test(
   "64 clients for 30 s on 5 rooms over HTTP: no double booking, no deadlock, no error, every loser is told by whom",
   async () => {
     const roomIds = await makeRooms()
-    const cookies: string[] = []
-    for (const loginName of ["admin", "zuzhi", "jingban"])
-      cookies.push(await cookiesOf(await signedIn(loginName, PAGE)))
+    const cookies = (await signedInClerks(CLIENTS, rows)).map(({ name, value }) => `${name}=${value}`)
     const before = await deadlocks()
     const started = Date.now()
     const until = started + SECONDS * 1000
     const tallies = await Promise.all(
-      Array.from({ length: CLIENTS }, (_, n) => client(n + 1, cookies[n % 3] ?? "", roomIds, until)),
+      Array.from({ length: CLIENTS }, (_, n) => client(n + 1, cookies[n] ?? "", roomIds, until)),
     )
     const seconds = (Date.now() - started) / 1000
     const sum = (of: "booked" | "moved" | "cancelled" | "taken"): number =>

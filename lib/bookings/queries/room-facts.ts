@@ -1,7 +1,7 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import { completeSettings } from "@/lib/office/queries/settings"
 import type { OfficeSettings } from "@/lib/office/schema"
-import { db, type Tx } from "@/lib/platform/db"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import type { RoomFacts } from "../rules/facts"
 
 /** The facts about rooms `r` that fulfil the condition. */
@@ -38,6 +38,6 @@ export const readOffice = ({
 
 /** The office's settings and a room, in one statement. */
 export async function officeAndRoom(roomId: string, tx: Tx) {
-  const [row] = await tx.$queryRaw<OfficeColumns[]>`SELECT ${officeColumns(Prisma.sql`r.id = ${roomId}`)}`
+  const [row] = await tx.$queryRaw<OfficeColumns[]>`${PREPARED} SELECT ${officeColumns(Prisma.sql`r.id = ${roomId}`)}`
   return readOffice(row ?? { office: null, rooms: [] })
 }

@@ -1,4 +1,5 @@
 import type { Actor } from "@/lib/kernel/actor"
+import { encodeOutcome } from "@/lib/kernel/encoded"
 import type { ImportChoices } from "@/lib/kernel/import"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
@@ -38,3 +39,6 @@ export const importAny = (
   digest: string,
 ): Promise<Outcome<AnyWritten, ProgrammeRefusal>> =>
   (isProgramme(file) ? importProgramme : importSchedule)(actor, eventId, file, choices, digest)
+
+/** previewAny for the way to the browser. */
+export const encodedPreview = async (...ask: Parameters<typeof previewAny>) => encodeOutcome(await previewAny(...ask))

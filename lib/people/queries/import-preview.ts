@@ -1,6 +1,7 @@
 import { mayEditArea } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
+import { encodeOutcome } from "@/lib/kernel/encoded"
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { ImportChoices, ImportPreview, SheetInfo } from "@/lib/kernel/import"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -69,3 +70,7 @@ export async function previewImport(
     renumbered: plan.renumber.length,
   })
 }
+
+/** previewImport for the way to the browser. */
+export const encodedPreview = async (...ask: Parameters<typeof previewImport>) =>
+  encodeOutcome(await previewImport(...ask))

@@ -2,6 +2,7 @@ import { mayEditArea } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { encodeOutcome } from "@/lib/kernel/encoded"
 import type { ImportChoices, ImportPreview, SheetInfo } from "@/lib/kernel/import"
 import { foundSheets } from "@/lib/kernel/import-sheets"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -69,3 +70,7 @@ export async function previewHistory(
   const { sheets, plan, digest } = planned.value
   return accept({ sheets, rows: plan.rows, digest })
 }
+
+/** previewHistory for the way to the browser. */
+export const encodedPreview = async (...ask: Parameters<typeof previewHistory>) =>
+  encodeOutcome(await previewHistory(...ask))

@@ -4,7 +4,7 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/events/schema"
 import { importChoices } from "@/lib/kernel/import"
-import { previewImport } from "@/lib/people/queries/import-preview"
+import { encodedPreview } from "@/lib/people/queries/import-preview"
 import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/people/schema"
 import { copyParticipants } from "@/lib/people/store/copy"
 import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/people/store/edit"
@@ -20,7 +20,7 @@ const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
 const upload = inEvent.extend({ file: z.instanceof(File), choices: importChoices.nullable() })
 
-const preview = runAside("lib/people/queries/import-preview", { previewImport })
+const preview = runAside("lib/people/queries/import-preview", { encodedPreview })
 const confirm = runAside("lib/people/store/import", { confirmImport }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),

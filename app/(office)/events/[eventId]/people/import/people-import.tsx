@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { ImportWizard } from "@/components/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
+import { decodeOutcome } from "@/lib/kernel/encoded"
 import type { PeoplePreview } from "@/lib/people/queries/import-preview"
 import { IMPORT_FIELDS } from "@/lib/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/people/schema"
@@ -22,7 +23,7 @@ export function PeopleImport({ eventId, preview, confirm }: Props) {
       fields={IMPORT_FIELDS.map((key) => ({ key, label: t(`fields.${key}`), required: key === "name" }))}
       kinds={CATEGORIES.map((value) => ({ value, label: t(`category.${value}`) }))}
       lead={t("import.lead")}
-      preview={(file, choices) => preview({ eventId, file, choices })}
+      preview={(file, choices) => preview({ eventId, file, choices }).then(decodeOutcome)}
       confirm={(file, choices, digest) => confirm({ eventId, file, choices, digest })}
       worthConfirming={(shown) => shown.renumbered > 0}
       valueWords={valueWords}

@@ -4,13 +4,13 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/events/schema"
 import { importChoices } from "@/lib/kernel/import"
-import { importAny, previewAny } from "@/lib/meetings/store/import-any"
+import { encodedPreview, importAny } from "@/lib/meetings/store/import-any"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 
-const preview = runAside("lib/meetings/store/import-any", { previewAny })
+const preview = runAside("lib/meetings/store/import-any", { encodedPreview })
 const confirm = runAside("lib/meetings/store/import-any", { importAny }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),

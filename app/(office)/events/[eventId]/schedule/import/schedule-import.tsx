@@ -6,6 +6,7 @@ import type { Choosing } from "@/components/import-wizard/types"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
+import { decodeOutcome } from "@/lib/kernel/encoded"
 import { SCHEDULE_FIELDS, WITHOUT_END } from "@/lib/meetings/rules/import/fields"
 import type { AnyPreview, AnyWritten } from "@/lib/meetings/store/import-any"
 import type { confirmScheduleAction, previewScheduleAction } from "./actions"
@@ -30,7 +31,7 @@ export function ScheduleImport({ eventId, preview, confirm }: Props) {
       fields={[...fields, { key: "people", label: exchange("fields.people") }]}
       lead={exchange("lead")}
       accept=".xml,.json,.ics"
-      preview={(file, choices) => preview({ eventId, file, choices })}
+      preview={(file, choices) => preview({ eventId, file, choices }).then(decodeOutcome)}
       confirm={(file, choices, digest) => confirm({ eventId, file, choices, digest })}
       blocked={blocked}
       valueWords={valueWords}

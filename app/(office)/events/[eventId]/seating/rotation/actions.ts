@@ -6,13 +6,13 @@ import { idInput } from "@/lib/events/schema"
 import { importChoices } from "@/lib/kernel/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { previewHistory } from "@/lib/seating/queries/history-import"
+import { encodedPreview } from "@/lib/seating/queries/history-import"
 import { keepHistoryAsk } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
 import { confirmHistory } from "@/lib/seating/store/history-import"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
-const preview = runAside("lib/seating/queries/history-import", { previewHistory })
+const preview = runAside("lib/seating/queries/history-import", { encodedPreview })
 const confirm = runAside("lib/seating/store/history-import", { confirmHistory }, { writes: true })
 const read = async (file: File) => ({ name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) })
 

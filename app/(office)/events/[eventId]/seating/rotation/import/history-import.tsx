@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { ImportWizard } from "@/components/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
+import { decodeOutcome } from "@/lib/kernel/encoded"
 import type { ImportPreview } from "@/lib/kernel/import"
 import { HISTORY_FIELDS, HISTORY_NEEDED } from "@/lib/seating/rules/rotation/import/fields"
 import type { HistoryImported } from "@/lib/seating/store/history-import"
@@ -31,7 +32,7 @@ export function HistoryImport({ eventId, earlier, preview, confirm }: Props) {
         label: t("kind", { session: index + 1 }),
       }))}
       lead={t("lead")}
-      preview={(file, choices) => preview({ eventId, file, choices })}
+      preview={(file, choices) => preview({ eventId, file, choices }).then(decodeOutcome)}
       confirm={(file, choices, digest) => confirm({ eventId, file, choices, digest })}
       done={(result) => (
         <>
