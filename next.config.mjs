@@ -30,6 +30,8 @@ const config = {
         { key: "X-Frame-Options", value: "DENY" },
       ],
     },
+    // Named by their contents: bin/own-page-files.mjs.
+    { source: "/own/:path*", headers: [{ key: "Cache-Control", value: "public, max-age=31536000, immutable" }] },
     // A personal link (or a door's) must not leak into other sites' logs or into search engines. Not no-referrer: browsers then post
     // forms with the origin "null", which server actions refuse, and the page could not be answered without scripts.
     ...["/p/:path*", "/door/:path*"].map((source) => ({

@@ -3,7 +3,7 @@ import { KEEP_PRESSES } from "@/components/ui/keep-presses"
 import { LAST_EVENT_COOKIE } from "@/lib/events/schema"
 import { isReadablePath, refuseParameters, unreadableParameters } from "@/lib/platform/address"
 import { secureCookies } from "@/lib/platform/base-url"
-import { pagePolicy, scriptHash, strictTransport } from "@/lib/platform/page-policy"
+import { pagePolicy, policyHeaders, scriptHash } from "@/lib/platform/page-policy"
 import {
   idleSeconds,
   readSessionToken,
@@ -32,9 +32,7 @@ export async function proxy(request: NextRequest): Promise<NextResponse> {
     return new NextResponse(null, { status: 413 })
   const policy = pagePolicy(FIXED_SCRIPTS)
   const response = await answer(request, open, policy)
-  response.headers.set("Content-Security-Policy", policy)
-  const transport = strictTransport()
-  if (transport) response.headers.set("Strict-Transport-Security", transport)
+  for (const [name, value] of Object.entries(policyHeaders(policy))) response.headers.set(name, value)
   return response
 }
 
@@ -71,9 +69,9 @@ function toSignIn(request: NextRequest): NextResponse {
 }
 
 /**
- * Pages only: not the framework's files, route handlers (lib/platform/route.ts) or files. But also every address with a percent
+ * Pages only: not the framework's files, route handlers (lib/platform/route.ts; a delegate's first page is one) or files. But also every address with a percent
  * sign, which the framework cannot always decode.
  */
 export const config = {
-  matcher: ["/((?!_next/|api/|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)", "/((?!_next/).*%.*)"],
+  matcher: ["/((?!_next/|api/|own/|p/[^/]+$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)", "/((?!_next/).*%.*)"],
 }

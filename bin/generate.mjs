@@ -1,7 +1,10 @@
-// Generates what the code imports from lib/generated: the types of the messages and the Prisma client.
+// Generates what the code imports from lib/generated: the types of the messages, the Prisma client, and the files of a
+// delegate's page.
+
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { writeMessageTypes } from "./message-types.mjs"
+import { writeOwnPageFiles } from "./own-page-files.mjs"
 
 const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
 writeMessageTypes(at("messages/zh-CN"), at("lib/generated/messages.d.ts"))
@@ -19,3 +22,4 @@ if (done.status !== 0) {
   process.stderr.write(`${done.stdout}${done.stderr}`)
   process.exit(done.status ?? 1)
 }
+await writeOwnPageFiles(at)

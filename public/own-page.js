@@ -7,9 +7,10 @@ const SPREAD = 10_000
 
 /** What the page needs to be shown: styles, scripts and drawings of halls. */
 const partsOf = (html) => [
-  ...new Set(html.match(/\/_next\/static\/[^"'\\\s<>]+\.(?:css|js)|\/p\/[^"'\\\s<>#?]+\/hall\/[^"'\\\s<>#?]+/g) ?? []),
+  ...new Set(html.match(/\/(?:_next\/static|own)\/[^"'\\\s<>]+\.(?:css|js)|\/p\/[^"'\\\s<>#?]+\/hall\/[^"'\\\s<>#?]+/g) ?? []),
 ]
 const isSeat = (pathname) => pathname.startsWith(`${home}/seat/`)
+const isOfSeat = (pathname) => isSeat(pathname) || pathname.startsWith("/_next/")
 
 /** Keeps the page and what it needs, and drops what it no longer needs. */
 async function keep(response) {
@@ -19,11 +20,19 @@ async function keep(response) {
   const fresh = wanted.filter((part) => !known.includes(part))
   // Drawings belong to a published version: with new ones the seats may have changed.
   const moved = fresh.some((part) => part.includes("/hall/"))
-  const old = known.filter((path) => path !== home && !wanted.includes(path) && (moved || !isSeat(path)))
+  const old = known.filter((path) => path !== home && !wanted.includes(path) && (moved || !isOfSeat(path)))
   await cache.put(home, response)
   await Promise.all(old.map((path) => cache.delete(path)))
   // One part that cannot be had now does not cost the others.
   await Promise.all(fresh.map((part) => cache.add(part).catch(() => {})))
+}
+
+/** Keeps the page of a seat, with the framework's styles that it needs. */
+async function keepSeat(pathname, response) {
+  const cache = await caches.open(CACHE)
+  const styles = partsOf(await response.clone().text()).filter((part) => part.endsWith(".css"))
+  await cache.put(pathname, response)
+  await Promise.all(styles.map((part) => cache.add(part).catch(() => {})))
 }
 
 async function refresh() {
@@ -60,8 +69,7 @@ async function page(event) {
     if (response.status === 404 && pathname === home) event.waitUntil(caches.delete(CACHE))
     if (response.ok && pathname === home) event.waitUntil(keep(response.clone()))
     if (response.ok && isSeat(pathname)) {
-      const copy = response.clone()
-      event.waitUntil(caches.open(CACHE).then((cache) => cache.put(pathname, copy)))
+      event.waitUntil(keepSeat(pathname, response.clone()))
     }
     return response
   } catch {
@@ -80,11 +88,7 @@ self.addEventListener("fetch", (event) => {
   const { request } = event
   const { origin, pathname } = new URL(request.url)
   if (origin !== self.location.origin) return
-  if (request.method === "POST") {
-    // An answer changes the page: its copy follows.
-    const answer = fetch(request)
-    event.respondWith(answer)
-    event.waitUntil(answer.then(refresh, () => {}))
-  } else if (request.mode === "navigate") event.respondWith(page(event))
-  else if (pathname.startsWith("/_next/static/") || pathname.includes("/hall/")) event.respondWith(part(request))
+  if (request.method !== "GET") return
+  if (request.mode === "navigate") event.respondWith(page(event))
+  else if (/^\/(_next\/static|own)\//.test(pathname) || pathname.includes("/hall/")) event.respondWith(part(request))
 })

@@ -3,7 +3,7 @@ import type { Change } from "@/lib/itineraries/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { ChangeLine } from "./change-line"
 import type { OwnWords } from "./own-words"
-import { type FormAction, PostForm } from "./post-form"
+import { PostForm } from "./post-form"
 
 type Props = {
   words: OwnWords
@@ -14,18 +14,18 @@ type Props = {
   /** When the version was published. */
   publishedAt: Date | null
   zone: string
-  action: FormAction
 }
 
 /** The changes since the delegate last acknowledged them (知道了). Stays until they do so again. */
-export function ChangeNotice({ words, link, version, changes, starts, publishedAt, zone, action }: Props) {
+export function ChangeNotice({ words, link, version, changes, starts, publishedAt, zone }: Props) {
   const { t, changes: told, locale } = words
   return (
     <section aria-labelledby="changes" className="mx-3 mt-3 rounded-lg border border-seal bg-seal-soft px-4 py-[0.7em]">
       <PostForm
-        action={action}
+        link={link}
+        name="acknowledge"
         failed={t("postFailed")}
-        fields={{ link, version }}
+        fields={{ version }}
         className="no-print float-right ml-3"
       >
         <button type="submit" className="min-h-9 rounded-md border border-seal bg-white px-3 text-[0.95em] text-seal">

@@ -8,7 +8,6 @@ import { partOfSpan, scopeCovers } from "@/lib/presence/rules/scope"
 import { isFloorNumber } from "@/lib/venues/rules/floor"
 import { LeaveLine } from "./leave-line"
 import type { OwnWords } from "./own-words"
-import type { FormAction } from "./post-form"
 import { StandingBadge } from "./receipt-forms"
 import { type SeatView, wayWords } from "./seat-plan"
 
@@ -22,12 +21,11 @@ type Shared = {
   leave: readonly Asked[]
   /** Whether leave can be asked for. */
   asks: boolean
-  withdraw: FormAction
 }
 
 /** The person's days, each meeting with time, place, seat, door, what to wear or bring, and leave. */
 export function DayList({ days, ...shared }: Shared & { days: readonly OwnDay[] }) {
-  const { words, zone, leave, link, withdraw } = shared
+  const { words, zone, leave, link } = shared
   const { t, locale } = words
   return (
     <>
@@ -42,7 +40,7 @@ export function DayList({ days, ...shared }: Shared & { days: readonly OwnDay[] 
               if (from === null || dayOf(from, zone) !== day) return null
               const part = partOfSpan(from, to, day, zone)
               const what = part ? t(`leave.${part}`) : `${timeOf(from, zone)}–${timeOf(to, zone)}`
-              return <LeaveLine key={one.id} {...{ words, link, withdraw, what }} leave={one} />
+              return <LeaveLine key={one.id} {...{ words, link, what }} leave={one} />
             })}
           </div>
           <ul className="m-0 list-none p-0">
@@ -78,7 +76,7 @@ function DayLine({ entry, ...shared }: Shared & { entry: ItineraryEntry }) {
   )
 }
 
-function Held({ words, link, now, views, leave, asks, withdraw, entry }: Shared & { entry: ItineraryEntry }) {
+function Held({ words, link, now, views, leave, asks, entry }: Shared & { entry: ItineraryEntry }) {
   const { t, changes } = words
   const { meetingId, seat } = entry
   const view = views.get(meetingId)
@@ -106,7 +104,7 @@ function Held({ words, link, now, views, leave, asks, withdraw, entry }: Shared 
       </p>
       {seat && view ? <p className="m-0 text-[0.9em] text-ink-2">{wayWords(words, seat, view)}</p> : null}
       {entry.away && !own ? <StandingBadge words={words} standing={entry.away} /> : null}
-      {own ? <LeaveLine {...{ words, link, withdraw }} leave={own} what="" /> : null}
+      {own ? <LeaveLine {...{ words, link }} leave={own} what="" /> : null}
       <p className="no-print m-0 flex flex-wrap gap-x-4 text-[0.9em]">
         {view ? (
           <a

@@ -2,7 +2,7 @@ import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
 import type { LeaveDay } from "@/lib/presence/rules/scope"
 import { Choice, Line, Send } from "./form-parts"
 import type { OwnWords } from "./own-words"
-import { type FormAction, PostForm } from "./post-form"
+import { PostForm } from "./post-form"
 
 type Props = {
   words: OwnWords
@@ -12,13 +12,12 @@ type Props = {
   days: readonly LeaveDay[]
   /** The choice asked for by a meeting's link. */
   chosen: string | undefined
-  ask: FormAction
 }
 
 /** 请假: from one meeting, for half a day, a day, or from the whole event. */
-export function LeaveForm({ words: { t, locale }, link, version, zone, days, chosen, ask }: Props) {
+export function LeaveForm({ words: { t, locale }, link, version, zone, days, chosen }: Props) {
   return (
-    <PostForm action={ask} failed={t("postFailed")} fields={{ link, version }}>
+    <PostForm link={link} name="leave" failed={t("postFailed")} fields={{ version }}>
       <Choice name="scope" label={t("leave.scope")} value={chosen ?? ""}>
         <option value="" disabled>
           {t("leave.choose")}

@@ -1,13 +1,13 @@
 import type { Asked } from "@/lib/presence/queries/asked"
 import { isOpen, standingOf } from "@/lib/presence/rules/answer"
 import type { OwnWords } from "./own-words"
-import { type FormAction, PostForm } from "./post-form"
+import { PostForm } from "./post-form"
 import { StandingBadge } from "./receipt-forms"
 
-type Props = { words: OwnWords; link: string; leave: Asked; what: string; withdraw: FormAction }
+type Props = { words: OwnWords; link: string; leave: Asked; what: string }
 
 /** A request for leave beside what it is for: how it stands, why it was refused, and taking it back. */
-export function LeaveLine({ words, link, leave, what, withdraw }: Props) {
+export function LeaveLine({ words, link, leave, what }: Props) {
   const { t } = words
   const standing = standingOf(leave)
   return (
@@ -19,9 +19,10 @@ export function LeaveLine({ words, link, leave, what, withdraw }: Props) {
       {leave.decisionNote === "" ? null : <span>{t("decisionNote", { note: leave.decisionNote })}</span>}
       {isOpen(standing) ? null : (
         <PostForm
-          action={withdraw}
+          link={link}
+          name="withdraw-leave"
           failed={t("postFailed")}
-          fields={{ link, presenceId: leave.id }}
+          fields={{ presenceId: leave.id }}
           className="no-print"
         >
           <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">

@@ -7,7 +7,7 @@ import type { LeaveDay } from "@/lib/presence/rules/scope"
 import { Fold, Line, Send } from "./form-parts"
 import { LeaveForm } from "./leave-form"
 import type { OwnWords } from "./own-words"
-import { type FormAction, PostForm } from "./post-form"
+import { PostForm } from "./post-form"
 
 const TONES: Record<Standing, Tone> = {
   unanswered: "amber",
@@ -36,9 +36,8 @@ type Props = {
   category: string
   item: InboxItem
   zone: string
-  answer: FormAction
   /** Only for the plan: leave can be asked for a part of it. */
-  parts?: { days: readonly LeaveDay[]; chosen: string | undefined; ask: FormAction }
+  parts?: { days: readonly LeaveDay[]; chosen: string | undefined }
 }
 
 /** The forms for answering: plain forms that work without scripts, collapsed after an answer. */
@@ -130,13 +129,12 @@ function AnswerForm({
   link,
   version,
   item,
-  answer,
   given,
   children,
 }: Props & { given: string; children: ReactNode }) {
-  const fields = { link, version, recipientId: item.recipientId, answer: given }
+  const fields = { version, recipientId: item.recipientId, answer: given }
   return (
-    <PostForm action={answer} failed={t("postFailed")} fields={fields}>
+    <PostForm link={link} name="answer" failed={t("postFailed")} fields={fields}>
       {children}
     </PostForm>
   )

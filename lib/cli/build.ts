@@ -35,10 +35,12 @@ export function isStale(): boolean {
   return Math.max(...folders.map(newest), ...files.map((file) => statSync(file).mtimeMs)) > built
 }
 
-/** Generates the database client when it is missing or older than the datamodel. */
+/** Runs bin/generate.mjs when what it writes is missing or older than its sources. */
 export function generate(): void {
-  const client = at("lib/generated/prisma/client.ts")
-  if (isBundle() || (existsSync(client) && statSync(client).mtimeMs >= newest(at("prisma/schema")))) return
+  if (isBundle()) return
+  const last = at("lib/generated/own-page.ts")
+  const sources = ["prisma/schema", "app", "components"].map((name) => newest(at(name)))
+  if (existsSync(last) && statSync(last).mtimeMs >= Math.max(...sources)) return
   runNode([at("bin/generate.mjs")], "未能生成数据库客户端。", "Generating the database client failed.")
 }
 

@@ -27,5 +27,8 @@ export function pagePolicy(fixed: readonly string[]): string {
   ].join("; ")
 }
 
-/** A year of https only, once the public address says so. */
-export const strictTransport = (): string | null => (baseUrl().startsWith("https://") ? "max-age=31536000" : null)
+/** The headers of a page: its policy, and a year of https only once the public address says so. */
+export const policyHeaders = (policy: string): Record<string, string> => ({
+  "Content-Security-Policy": policy,
+  ...(baseUrl().startsWith("https://") ? { "Strict-Transport-Security": "max-age=31536000" } : {}),
+})

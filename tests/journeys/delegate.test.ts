@@ -171,7 +171,7 @@ test("on a phone the page needs no font of ours before it is shown, and little b
   const sheets = await Promise.all(blocking.map(async (href) => (await page.request.get(href)).text()))
   expect(sheets.filter((text) => text.includes("@font-face"))).toEqual([])
   expect(fonts).toEqual([])
-  expect(weight).toBeLessThan(1_000_000)
+  expect(weight).toBeLessThan(200_000)
 })
 
 test("a wrong link is a page that is not there, with a sentence what to do", async () => {

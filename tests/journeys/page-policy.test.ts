@@ -42,7 +42,10 @@ describe("what every page says of itself", () => {
     const page = await openPage()
     expectPageConsole(/404/)
     expect((await page.goto("/p/%00"))?.status()).toBe(404)
-    await page.goto(inject("demo").delegateLink ?? "")
+    const own = await page.goto(inject("demo").delegateLink ?? "")
+    expect(own?.headers()["content-security-policy"]).toMatch(
+      /script-src 'self' 'nonce-[^']+';.*frame-ancestors 'none'/,
+    )
     await page.locator("main").waitFor()
   })
 
@@ -79,7 +82,14 @@ describe("what no page can read", () => {
   })
 
   test("is refused while it arrives, wherever it is posted", async () => {
-    for (const path of ["/api/language", "/api/auth/callback/credentials", "/sign-in", "/events", "/p/x"])
+    for (const path of [
+      "/api/language",
+      "/api/auth/callback/credentials",
+      "/sign-in",
+      "/events",
+      "/p/x/data",
+      "/p/x/forms/leave",
+    ])
       expect([413, "cut off"], path).toContain(await pour(path, 100))
     expect((await fetch(`${product().baseUrl}/api/health`)).status).toBe(200)
   })

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vites
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { discoverActions, type FoundAction, filesWithServerActions } from "../support/actions/discover"
 import { ACTION_INPUTS, type Trial } from "../support/actions/inputs"
+import { FORM_INPUTS } from "../support/actions/inputs-others"
 import {
   ADMINISTRATOR,
   ENDED,
@@ -61,10 +62,15 @@ async function outcomeOf(action: FoundAction, input: unknown): Promise<string> {
   }
 }
 
-const formOf = (link: string, fields: unknown): FormData => {
-  const form = new FormData()
-  for (const [name, value] of Object.entries({ ...(fields as Record<string, string>), link })) form.set(name, value)
-  return form
+const { POST: takeForm } = await import("@/app/p/[link]/forms/[form]/route")
+const forms = Object.entries(FORM_INPUTS)
+
+/** Posts a form of a delegate's page. Returns where it leads, or its status. */
+async function postForm(form: string, link: string, fields: unknown): Promise<string | number> {
+  const body = new URLSearchParams(fields as Record<string, string>)
+  const request = new Request(`http://localhost/p/${encodeURIComponent(link)}/forms/${form}`, { method: "POST", body })
+  const answer = await takeForm(request, { params: Promise.resolve({ link, form }) })
+  return answer.headers.get("location") ?? answer.status
 }
 
 beforeEach(() => jar.clear())
@@ -130,19 +136,15 @@ describe("refused, and nothing is changed", () => {
       expect(await fingerprint()).toEqual(before)
     })
 
-    it.each(guardedBy("link").map((action) => [action.name, action]))("%s", async (_name, action) => {
-      for (const link of ["", "x", "A".repeat(43), LINK.id]) {
-        const outcome = await outcomeOf(action, formOf(link, trialOf(action).input))
-        expect(outcome).toContain("NEXT_")
-        expect(outcome).not.toContain("said=")
-      }
+    it.each(forms)("form %s", async (form, fields) => {
+      for (const link of ["", "x", "A".repeat(43), LINK.id]) expect(await postForm(form, link, fields)).toBe(404)
       expect(await fingerprint()).toEqual(before)
     })
   })
 
   describe("with another delegate's link", () => {
-    it.each(guardedBy("link").map((action) => [action.name, action]))("%s", async (_name, action) => {
-      await outcomeOf(action, formOf(tokenOfLink(LINK.otherId), trialOf(action).input))
+    it.each(forms)("form %s", async (form, fields) => {
+      await postForm(form, tokenOfLink(LINK.otherId), fields)
       // Their own link may remember what they have seen; nothing of anybody else's may move.
       const { PersonalLink: _own, ...others } = await fingerprint()
       const { PersonalLink: _was, ...expected } = before
@@ -179,10 +181,10 @@ describe("characters that cannot be stored are refused, and the field is named",
     },
   )
 
-  it.each(guardedBy("link").map((action) => [action.name, action]))("%s", async (_name, action) => {
-    for (const { changed } of withZeros(trialOf(action).input))
-      expect(await outcomeOf(action, formOf(tokenOfLink(LINK.id), changed))).toContain("refused=bad_input")
-    expect(await outcomeOf(action, formOf("a\0b", trialOf(action).input))).toContain("NEXT_")
+  it.each(forms)("form %s", async (form, fields) => {
+    for (const { changed } of withZeros(fields))
+      expect(await postForm(form, tokenOfLink(LINK.id), changed)).toContain("refused=bad_input")
+    expect(await postForm(form, "a\0b", fields)).toBe(404)
   })
 })
 
@@ -195,7 +197,7 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
     expect(["ok", ...mayRefuse]).toContain(await outcomeOf(action, input))
   })
 
-  it.each(guardedBy("link").map((action) => [action.name, action]))("%s", async (_name, action) => {
-    expect(await outcomeOf(action, formOf(tokenOfLink(LINK.id), trialOf(action).input))).toContain("said=")
+  it.each(forms)("form %s", async (form, fields) => {
+    expect(await postForm(form, tokenOfLink(LINK.id), fields)).toContain("said=")
   })
 })

@@ -6,7 +6,6 @@ import type { OwnPart } from "@/lib/itineraries/queries/own"
 import type { OwnDay } from "@/lib/itineraries/rules/own-days"
 import type { InboxItem } from "@/lib/notices/queries/inbox"
 import { leaveChoices } from "@/lib/presence/rules/scope"
-import { answerAction, leaveAction } from "./actions"
 
 type Props = {
   words: OwnWords
@@ -32,17 +31,10 @@ export function Answering({ words, link, part, days, receipt, now, chosen }: Pro
   }))
   const choices = leaveChoices(held, zone, now)
   const known = choices.some((day) => day.choices.some(({ value }) => value === chosen)) ? chosen : undefined
-  const parts = { days: choices, chosen: known, ask: leaveAction }
+  const parts = { days: choices, chosen: known }
   const version = part.version?.number ?? 0
   if (receipt)
-    return (
-      <ReceiptForms
-        {...{ words, link, version, zone, parts }}
-        category={part.category}
-        item={receipt}
-        answer={answerAction}
-      />
-    )
+    return <ReceiptForms {...{ words, link, version, zone, parts }} category={part.category} item={receipt} />
   return (
     <div className="no-print border-line-2 border-t px-4 py-[0.8em]">
       <Fold title={words.t("receipt.leave")} open={known !== undefined} id="leave">

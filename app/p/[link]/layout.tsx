@@ -1,8 +1,7 @@
 import type { Metadata } from "next"
 import type { ReactNode } from "react"
-import { KeepCopy } from "@/components/itinerary/keep-copy"
-import { RareCharacters } from "./rare-characters"
-import { currentTextSize, SIZES } from "./text-size"
+import { Column } from "./column"
+import { currentTextSize } from "./text-size"
 
 type Props = { children: ReactNode; params: Promise<{ link: string }> }
 
@@ -16,17 +15,11 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   }
 }
 
-/** A narrow column in the text size chosen by the reader. All sizes inside are in em. */
+/** The pages below a delegate's own: seat, notice, data. The first page is written by route.ts. */
 export default async function OwnLayout({ children, params }: Props) {
-  const size = SIZES[await currentTextSize()]
   return (
-    <main
-      className="mx-auto min-h-screen max-w-[40rem] border-line-2 border-x bg-paper pb-16 print:max-w-none print:border-0"
-      style={{ fontSize: size }}
-    >
+    <Column link={(await params).link} size={await currentTextSize()}>
       {children}
-      <RareCharacters />
-      <KeepCopy page={`/p/${(await params).link}`} />
-    </main>
+    </Column>
   )
 }

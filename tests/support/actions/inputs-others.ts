@@ -1,3 +1,4 @@
+import type { FormName } from "@/components/itinerary/post-form"
 import type { Trial } from "./inputs"
 import { WORLD } from "./world"
 
@@ -49,9 +50,12 @@ export const otherInputs: Record<string, Trial> = {
   turnSeatsAction: { input: { eventId, stepId: "1" }, mayRefuse: ["no_such_step"] },
   undoChangeAction: { input: { eventId, changeId: versionId }, mayRefuse: ["no_such_change"] },
   confirmUrgentAction: { input: { versionId }, allowedFor: ["checker"], mayRefuse: ["not_urgent"] },
+}
 
-  acknowledgeAction: { input: { version: "1" }, guard: "link" },
-  leaveAction: { input: { scope: `meeting:${meetingId}`, reason: "住院", version: "0" }, guard: "link" },
-  withdrawLeaveAction: { input: { presenceId: partLeaveId }, guard: "link" },
-  answerAction: { input: { recipientId, version: "0", answer: "ATTEND" }, guard: "link" },
+/** What each form of a delegate's pages is tried with. */
+export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
+  acknowledge: { version: "1" },
+  answer: { recipientId, version: "0", answer: "ATTEND" },
+  leave: { scope: `meeting:${meetingId}`, reason: "住院", version: "0" },
+  "withdraw-leave": { presenceId: partLeaveId },
 }

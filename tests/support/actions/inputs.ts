@@ -17,10 +17,10 @@ export type Trial = {
   /** Refusals an administrator may meet although the input is right (the state of the seeded event). */
   readonly mayRefuse?: readonly string[]
   /**
-   * "session" (the usual): asks for a signed-in user. "link": a delegate's form post, guarded by the link. "token": guarded
+   * "session" (the usual): asks for a signed-in user. "token": guarded
    * by a one-time token; the input holds a wrong one. "own": works on the visitor's own account only.
    */
-  readonly guard?: "session" | "link" | "token" | "own"
+  readonly guard?: "session" | "token" | "own"
 }
 
 export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {

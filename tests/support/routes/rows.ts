@@ -58,6 +58,8 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /metrics": { stranger: 404 },
   "POST /api/sign-out": { stranger: 303 },
   "POST /api/language": { stranger: 303 },
+  "GET /p/[link]": { stranger: 404, params: { link } },
+  "POST /p/[link]/forms/[form]": { stranger: 404, params: { link, form: "answer" } },
   "GET /p/[link]/calendar.ics": { stranger: 404, params: { link }, unrecorded: "the delegate's own calendar" },
   "GET /p/[link]/hall/[versionId]/[hallId]/[floor]": {
     stranger: 404,

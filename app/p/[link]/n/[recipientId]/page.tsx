@@ -4,7 +4,6 @@ import { ReadOnSight } from "@/components/itinerary/read-on-sight"
 import { ReceiptForms } from "@/components/itinerary/receipt-forms"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { noticeOf } from "@/lib/notices/queries/inbox"
-import { answerAction } from "../../actions"
 import { ownPlan, requireDelegate } from "../../who"
 import { ownWords } from "../../words"
 
@@ -47,7 +46,6 @@ export default async function NoticePage({ params }: Props) {
             category={part.category}
             item={item}
             zone={zone}
-            answer={answerAction}
           />
         ) : null}
         {item.readAt ? null : <ReadOnSight address={`/p/${link}/n/${recipientId}/read`}>{t("markRead")}</ReadOnSight>}

@@ -1,5 +1,3 @@
-import type { Metadata } from "next"
-import { notFound } from "next/navigation"
 import { ChangeNotice } from "@/components/itinerary/change-notice"
 import { DayList } from "@/components/itinerary/day-list"
 import { Inbox } from "@/components/itinerary/inbox"
@@ -7,7 +5,8 @@ import { NowCard } from "@/components/itinerary/now-card"
 import { OwnHead } from "@/components/itinerary/own-head"
 import { AnswerMessage } from "@/components/itinerary/said"
 import { EmptyState } from "@/components/ui/panel"
-import { changesSince } from "@/lib/itineraries/queries/own"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { changesSince, ownPart } from "@/lib/itineraries/queries/own"
 import { publishedKinds } from "@/lib/itineraries/queries/published-hall"
 import { startsOf } from "@/lib/itineraries/rules/change-words"
 import { ownDays } from "@/lib/itineraries/rules/own-days"
@@ -17,36 +16,27 @@ import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { ownRequests } from "@/lib/presence/queries/asked"
-import { acknowledgeAction, withdrawLeaveAction } from "./actions"
 import { Answering } from "./answering"
 import { CardLinks } from "./card-links"
+import { gonePage, htmlPage } from "./document"
 import { seatViews } from "./seat-view"
 import { currentTextSize } from "./text-size"
-import { ownPlan, requireDelegate } from "./who"
 import { ownWords } from "./words"
 
 type Search = { said?: string; refused?: string; leave?: string }
-type Props = { params: Promise<{ link: string }>; searchParams: Promise<Search> }
-
-export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const delegate = await requireDelegate((await params).link)
-  const [{ t }, part] = await Promise.all([ownWords(), ownPlan(delegate)])
-  return { title: { absolute: [t("title"), part?.event.shortTitle].filter(Boolean).join(" · ") } }
-}
 
 /** A delegate's own page, from the latest published version only. Works without scripts. */
-export default async function OwnPage({ params, searchParams }: Props) {
-  const { link } = await params
-  const delegate = await requireDelegate(link)
+export async function ownPage(link: string, { leave: chosen, said, refused }: Search): Promise<Response> {
+  const delegate = await delegateByToken(link)
+  if (!delegate) return gonePage()
   const words = await ownWords()
-  const [part, inbox, leave, size, { leave: chosen, ...answered }] = await Promise.all([
-    ownPlan(delegate),
+  const [part, inbox, leave, size] = await Promise.all([
+    ownPart(delegate),
     inboxOf(delegate, words.locale),
     ownRequests(delegate),
     currentTextSize(),
-    searchParams,
   ])
-  if (!part) notFound()
+  if (!part) return gonePage()
   const { t } = words
   const { event, version } = part
   const { zone, settings } = event
@@ -58,7 +48,8 @@ export default async function OwnPage({ params, searchParams }: Props) {
     version ? publishedKinds(delegate, version.id) : new Map<string, string>(),
   ])
   const answering = { words, link, part, days, leave, receipt: planReceipt(inbox), now, chosen }
-  return (
+  return htmlPage(
+    { title: `${t("title")} · ${event.shortTitle}`, link },
     <>
       <OwnHead
         words={words}
@@ -71,7 +62,7 @@ export default async function OwnPage({ params, searchParams }: Props) {
         now={now}
         zone={zone}
       />
-      <AnswerMessage words={words} {...answered} />
+      <AnswerMessage words={words} said={said} refused={refused} />
       {changes.length > 0 ? (
         <ChangeNotice
           words={words}
@@ -81,7 +72,6 @@ export default async function OwnPage({ params, searchParams }: Props) {
           changes={changes}
           starts={startsOf(part.entries)}
           zone={zone}
-          action={acknowledgeAction}
         />
       ) : null}
       {version === null ? <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState> : null}
@@ -108,11 +98,7 @@ export default async function OwnPage({ params, searchParams }: Props) {
           />
         </NowCard>
       ) : null}
-      <DayList
-        {...{ words, link, zone, now, days, views, leave }}
-        asks={version !== null}
-        withdraw={withdrawLeaveAction}
-      />
+      <DayList {...{ words, link, zone, now, days, views, leave }} asks={version !== null} />
       {inbox.length > 0 ? <Inbox words={words} link={link} items={inbox} zone={zone} /> : null}
       <p className="mt-[1.6em] mb-0 px-4 text-center text-[0.85em] text-ink-2">{t("private")}</p>
       <p className="no-print m-0 px-4 text-center text-[0.85em]">
@@ -120,6 +106,6 @@ export default async function OwnPage({ params, searchParams }: Props) {
           {wordsFor(words.locale, "privacy")("own.title")}
         </a>
       </p>
-    </>
+    </>,
   )
 }

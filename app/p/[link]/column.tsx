@@ -1,0 +1,27 @@
+import type { ReactNode } from "react"
+import { EmptyState } from "@/components/ui/panel"
+import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
+import { SIZES, type TextSize } from "./text-size"
+
+/** A narrow column in the text size chosen by the reader, with the script of the pages of `link`. All sizes inside are in em. */
+export function Column({ link, size, children }: { link?: string; size: TextSize; children: ReactNode }) {
+  return (
+    <main
+      className="mx-auto min-h-screen max-w-[40rem] border-line-2 border-x bg-paper pb-16 print:max-w-none print:border-0"
+      style={{ fontSize: SIZES[size] }}
+    >
+      {children}
+      {link ? (
+        <script async src={OWN_PAGE_FILES.script} data-page={`/p/${link}`} data-rare-font={OWN_PAGE_FILES.rareFont} />
+      ) : null}
+    </main>
+  )
+}
+
+/** Says why there is no page, and what to do. */
+export const NoPage = ({ title, children }: { title: string; children: ReactNode }) => (
+  <>
+    <h1 className="sr-only">{title}</h1>
+    <EmptyState title={title}>{children}</EmptyState>
+  </>
+)

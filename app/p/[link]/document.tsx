@@ -1,0 +1,61 @@
+import type { ReactNode } from "react"
+import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
+import { UnreadableRecord } from "@/lib/kernel/frozen"
+import { currentLocale } from "@/lib/platform/i18n"
+import { log } from "@/lib/platform/log"
+import { wordsFor } from "@/lib/platform/messages"
+import { pagePolicy, policyHeaders } from "@/lib/platform/page-policy"
+import { Column, NoPage } from "./column"
+import { currentTextSize } from "./text-size"
+import { ownWords } from "./words"
+
+type Head = { title: string; link?: string; status?: number }
+
+/** A whole page as plain HTML (decision 049). `content` uses no hooks and waits for nothing. */
+export async function htmlPage({ title, link, status = 200 }: Head, content: ReactNode): Promise<Response> {
+  // The framework refuses a static import of it, for fear that it reaches a browser.
+  const { renderToStaticMarkup } = await import("react-dom/server")
+  const html = renderToStaticMarkup(
+    <html lang={await currentLocale()}>
+      <head>
+        <meta charSet="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta name="theme-color" content="#fbfaf7" />
+        <meta name="referrer" content="same-origin" />
+        <meta name="robots" content="noindex, nofollow" />
+        <title>{title}</title>
+        <link rel="stylesheet" href={OWN_PAGE_FILES.styles} />
+        <link rel="icon" href="/icon.svg" />
+        <link rel="apple-touch-icon" href="/own-page-192.png" />
+        {link ? <link rel="manifest" href={`/p/${link}/manifest.webmanifest`} /> : null}
+      </head>
+      <body>
+        <Column link={link} size={await currentTextSize()}>
+          {content}
+        </Column>
+      </body>
+    </html>,
+  )
+  const headers = {
+    ...policyHeaders(pagePolicy([])),
+    "Content-Type": "text/html; charset=utf-8",
+    "Cache-Control": "private, no-store",
+  }
+  return new Response(`<!DOCTYPE html>${html}`, { status, headers })
+}
+
+/** For a wrong or revoked link. */
+export async function gonePage(): Promise<Response> {
+  const { t } = await ownWords()
+  const title = t("gone.title")
+  return htmlPage({ title, status: 404 }, <NoPage title={title}>{t("gone.body")}</NoPage>)
+}
+
+/** For an error. A phone that has a copy of the page shows that instead. */
+export async function crashPage(error: unknown): Promise<Response> {
+  log.error("own_page_failed", { error })
+  const t = wordsFor(await currentLocale(), "shell")
+  const title = t("crash.title")
+  const cause = error instanceof UnreadableRecord ? error.digest : "body"
+  return htmlPage({ title, status: 500 }, <NoPage title={title}>{t(`crash.${cause}`)}</NoPage>)
+}

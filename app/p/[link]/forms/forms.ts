@@ -1,0 +1,42 @@
+import type { FormName } from "@/components/itinerary/post-form"
+import { acknowledgeVersion, type LinkedDelegate } from "@/lib/accounts/store/delegates"
+import { accept } from "@/lib/kernel/outcome"
+import { answerNotice } from "@/lib/notices/store/answer"
+import { markPublishedRead } from "@/lib/notices/store/read"
+import { clock } from "@/lib/platform/clock"
+import { delegateForm } from "@/lib/platform/delegate-form"
+import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
+import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
+
+const seen = (version: number): number | null => (version === 0 ? null : version)
+
+const acknowledge = delegateForm(
+  "delegate.acknowledge",
+  acknowledgeAsk,
+  async (delegate: LinkedDelegate, { version }) => {
+    await acknowledgeVersion(delegate, version)
+    await markPublishedRead(delegate, version, clock.now())
+    return accept("seen")
+  },
+)
+
+const answer = delegateForm("delegate.answer", answerAsk, async (delegate, ask) => {
+  const { recipientId, version, ...fields } = ask
+  const outcome = await answerNotice(delegate, recipientId, seen(version), fields, clock.now())
+  return outcome.ok ? accept("answered") : outcome
+})
+
+const leave = delegateForm("delegate.leave", leaveAsk, async (delegate, { version, ...fields }) => {
+  const outcome = await askLeave(delegate, fields, seen(version), clock.now())
+  return outcome.ok ? accept("leaveAsked") : outcome
+})
+
+const withdraw = delegateForm("delegate.withdraw_leave", withdrawLeaveAsk, async (delegate, ask) => {
+  const outcome = await withdrawLeave(delegate, ask.presenceId, clock.now())
+  return outcome.ok ? accept("leaveWithdrawn") : outcome
+})
+
+const forms = { acknowledge, answer, leave, "withdraw-leave": withdraw } satisfies Record<FormName, typeof acknowledge>
+
+/** What takes each form, by its name in the address. */
+export const FORMS: ReadonlyMap<string, typeof acknowledge> = new Map(Object.entries(forms))

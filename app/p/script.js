@@ -1,0 +1,41 @@
+// All the script a delegate's pages have. They can be read and answered without it. Served as written, to Chromium 90 and up.
+const { page, rareFont } = document.currentScript.dataset
+
+/** Says above a form's fields why it was not taken. What was typed stays, and the same button tries again. */
+function showProblem(form, text) {
+  const line = document.createElement("p")
+  line.setAttribute("role", "alert")
+  line.className = "mt-0 mb-2 rounded-md border border-seal bg-seal-soft px-3 py-[0.5em] text-[0.95em]"
+  const mark = document.createElement("span")
+  mark.setAttribute("aria-hidden", "true")
+  mark.textContent = "● "
+  line.append(mark, text)
+  form.prepend(line)
+}
+
+async function post(form) {
+  const body = new URLSearchParams(new FormData(form))
+  const response = await fetch(form.action, { method: "POST", headers: { Accept: "application/json" }, body })
+  // The page explains a link that has been withdrawn.
+  return response.status === 404 ? { location: page } : response.json()
+}
+
+document.addEventListener("submit", async (event) => {
+  const form = event.target
+  const { failed } = form.dataset
+  if (failed === undefined) return
+  event.preventDefault()
+  if (form.hasAttribute("aria-busy")) return
+  form.setAttribute("aria-busy", "true")
+  form.querySelector("[role=alert]")?.remove()
+  const reply = await post(form).catch(() => ({}))
+  if (reply.location) return window.location.replace(reply.location)
+  form.removeAttribute("aria-busy")
+  showProblem(form, reply.refused ?? failed)
+})
+
+// Characters of names that phones may lack. Added now, so that the rules of their font do not hold up the page.
+document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: rareFont }))
+
+// A copy for places without a connection (public/own-page.js). Browsers refuse it on plain http and in private windows.
+navigator.serviceWorker?.register("/own-page.js", { scope: page }).catch(() => {})

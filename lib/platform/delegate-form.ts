@@ -1,0 +1,42 @@
+import type { z } from "zod"
+import type { DelegateActor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { Recent } from "@/lib/kernel/recent"
+import { readInput } from "./input"
+import { log, reasonOf } from "./log"
+import { refuseTrouble } from "./trouble"
+
+/** Enough for a person on a slow line who taps repeatedly, far too few for a program. */
+const PER_MINUTE = 30
+const FORGET_AFTER = 5_000
+const recent = new Recent<number[]>(FORGET_AFTER)
+
+/** True when this delegate sent too many requests in the last minute. Counted per process. */
+function tooMany(participationId: string, now: number): boolean {
+  const times = (recent.get(participationId) ?? []).filter((time) => now - time < 60_000)
+  times.push(now)
+  recent.set(participationId, times)
+  return times.length > PER_MINUTE
+}
+
+/**
+ * Creates what takes a form of a delegate's page: limits how often, parses the fields, calls `handler`. The accepted value is
+ * a key of the messages `delegate.said`. Refusals: too_many_requests, bad_input, trouble with the database, and the handler's.
+ */
+export const delegateForm =
+  <D extends DelegateActor, S extends z.ZodType>(
+    name: string,
+    schema: S,
+    handler: (delegate: D, ask: z.output<S>) => Promise<Outcome<string>>,
+  ) =>
+  async (delegate: D, fields: unknown): Promise<Outcome<string>> => {
+    if (tooMany(delegate.participationId, Date.now())) return refuse({ code: "too_many_requests" })
+    const read = readInput(schema, fields)
+    if (!read.ok) return refuse({ code: "bad_input" })
+    try {
+      return await handler(delegate, read.value)
+    } catch (error) {
+      log.error("action_failed", { action: name, actor: `link:${delegate.participationId}`, reason: reasonOf(error) })
+      return refuseTrouble(error)
+    }
+  }
