@@ -13,7 +13,7 @@ export type Tx = Prisma.TransactionClient
 
 /**
  * A raw statement that starts with this is parsed and planned once per connection. For long statements that run often:
- * planning takes longer than running them. They must not return `*`, because a migration would change what they return.
+ * planning takes longer than running them. They must not return `*` of a table, because a migration would change what they return.
  */
 export const PREPARED = Prisma.raw("/* prepared */")
 const nameOfStatement = ({ sql }: { sql: string }): string =>

@@ -11,8 +11,9 @@ type Rows = {
 
 const quoted = (name: string): Prisma.Sql => Prisma.raw(`"${name}"`)
 const columnsOf = (rows: readonly object[]): Prisma.Sql => {
-  const names = rows.flatMap((row) => Object.entries(row).flatMap(([name, value]) => (value === undefined ? [] : name)))
-  return Prisma.join([...new Set(names)].map(quoted))
+  const names = new Set<string>()
+  for (const row of rows) for (const [name, value] of Object.entries(row)) if (value !== undefined) names.add(name)
+  return quoted([...names].join('", "'))
 }
 
 /**

@@ -1,5 +1,6 @@
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { readTogether } from "@/lib/platform/read-together"
 import type { Standing } from "../rules/facts"
 
 type Asked = {
@@ -41,12 +42,27 @@ export async function holderOf(
   held: { from: number; to: number },
   without = "",
 ): Promise<Standing | undefined> {
-  const [row] = await tx.$queryRaw<(Omit<Standing, "from" | "to"> & { from: Date; to: Date })[]>`
-    ${PREPARED} SELECT id, "subjectId" AS "roomId", "from", "to", cause, "causeId", title, confidential, exclusive, "eventId", "createdById"
-    FROM "Occupancy"
-    WHERE exclusive AND "subjectKind" = 'ROOM' AND "subjectId" = ${roomId}
-      AND tstzrange("from", "to", '[)') && tstzrange(${fromMinutes(held.from)}, ${fromMinutes(held.to)}, '[)')
-      AND NOT (cause = 'BOOKING' AND "causeId" = ${without})
-    ORDER BY "from" LIMIT 1`
+  const row = await readHolder(tx, {
+    room: roomId,
+    since: fromMinutes(held.from),
+    till: fromMinutes(held.to),
+    own: without,
+  })
   return row && { ...row, from: toMinutes(row.from), to: toMinutes(row.to) }
 }
+
+const readHolder = readTogether<
+  { room: string; since: Date; till: Date; own: string },
+  Omit<Standing, "from" | "to"> & { from: Date; to: Date }
+>(
+  (tx, asks) => tx.$queryRaw`
+    ${PREPARED} SELECT ask.nth::int, holder.*
+    FROM ROWS FROM (json_to_recordset(${JSON.stringify(asks)}::json) AS (room text, since timestamptz, till timestamptz, own text))
+      WITH ORDINALITY ask(room, since, till, own, nth), LATERAL (
+      SELECT id, "subjectId" AS "roomId", "from", "to", cause, "causeId", title, confidential, exclusive, "eventId", "createdById"
+      FROM "Occupancy"
+      WHERE exclusive AND "subjectKind" = 'ROOM' AND "subjectId" = ask.room
+        AND tstzrange("from", "to", '[)') && tstzrange(ask.since, ask.till, '[)')
+        AND NOT (cause = 'BOOKING' AND "causeId" = ask.own)
+      ORDER BY "from" LIMIT 1) holder`,
+)

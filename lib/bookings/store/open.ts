@@ -7,6 +7,7 @@ import { lockRooms } from "@/lib/ledger/store/transaction"
 import { timeWords } from "@/lib/meetings/rules/summary"
 import type { OfficeSettings } from "@/lib/office/schema"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { readTogether } from "@/lib/platform/read-together"
 import { type BookingStanding, mayChangeBooking, mayReadBookings, maySeeTitle } from "../policy"
 import { nameablePeople } from "../queries/people"
 import { type OfficeColumns, officeColumns, readOffice } from "../queries/room-facts"
@@ -17,18 +18,26 @@ import { type BookingFields, type BookingRefusal, HOLDING } from "../schema"
 
 export type BookingRow = Booking & { people: { personId: string; required: boolean }[] }
 
-const BOOKING_COLUMNS = Prisma.join(
-  Object.values(Prisma.BookingScalarFieldEnum).map((name) => Prisma.raw(`b."${name}"`)),
+const BOOKING_COLUMNS = Prisma.raw(
+  Object.values(Prisma.BookingScalarFieldEnum)
+    .map((name) => `b."${name}"`)
+    .join(", "),
 )
 
 /** A booking with everything it is judged by, in one statement: many people may want one room at the same time. */
-async function rowOf(tx: Tx, id: string, others: readonly string[]) {
-  const rooms = Prisma.sql`r.id = b."roomId" OR r.id = ANY(${[...others]})`
-  const [row] = await tx.$queryRaw<(BookingRow & OfficeColumns)[]>`
-    ${PREPARED} SELECT ${BOOKING_COLUMNS}, ${officeColumns(rooms)}, (
+const readRow = readTogether<{ id: string; others: readonly string[] }, BookingRow & OfficeColumns>(
+  (tx, asks) => tx.$queryRaw`
+    ${PREPARED} SELECT ask.nth::int, b.*
+    FROM ROWS FROM (json_to_recordset(${JSON.stringify(asks)}::json) AS (id text, others text[]))
+      WITH ORDINALITY ask(id, others, nth), LATERAL (
+    SELECT ${BOOKING_COLUMNS}, ${officeColumns(Prisma.sql`r.id = b."roomId" OR r.id = ANY(ask.others)`)}, (
       SELECT coalesce(jsonb_agg(jsonb_build_object('personId', p."personId", 'required', p.required)), '[]')
       FROM "BookingPerson" p WHERE p."bookingId" = b.id) AS people
-    FROM "Booking" b WHERE b.id = ${id}`
+    FROM "Booking" b WHERE b.id = ask.id LIMIT 1) b`,
+)
+
+async function rowOf(tx: Tx, id: string, others: readonly string[]) {
+  const row = await readRow(tx, { id, others })
   return row && { row, ...readOffice(row) }
 }
 export const slotOfRow = (row: { startsAt: Date; endsAt: Date }): Interval => ({

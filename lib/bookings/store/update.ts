@@ -127,7 +127,7 @@ async function write(
       WHERE b.id = ${row.id} AND b.revision = ${row.revision} FOR NO KEY UPDATE OF b`,
     rows: [
       updateRow("Booking", row.id, { ...columnsOf(ask, slot), ...decided, ...came, status, revision }, HELD),
-      ...peopleRows(row.id, people),
+      ...(row.people.length + people.length > 0 ? peopleRows(row.id, people) : []),
       insertRows("AuditEntry", [await auditRow(actor, record)], HELD),
       enqueueWith(mails, now, HELD),
     ],
