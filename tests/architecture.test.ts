@@ -166,6 +166,12 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "lib/people/rules.ts": `found.filter(({ severity }) => severity !== "warning")` },
       { "lib/people/rules.ts": `found.filter(blocksPublishing)`, "lib/kernel/import.ts": `severity === "warning"` },
     ],
+    ["values are written one by one", { "lib/a.ts": "f({ ...{ a, b }, c })" }, { "lib/a.ts": "f({ ...rest, c })" }],
+    [
+      "values are written one by one",
+      { "lib/a.ts": "const [a, b] = [await f(), await g()]" },
+      { "lib/a.ts": "const [a, b] = [x, y].map(f)" },
+    ],
     [
       "related rows are counted by groupBy or count",
       { "lib/people/queries/a.ts": `select: { _count: { select: { rooms: true } } }` },

@@ -39,7 +39,8 @@ export function useMoveWords(plan: ConflictPlan): MoveWords {
       titles: (ids) => ids.map((id) => t("quoted", { title: title(id) })).join(t("comma")),
       when: ({ from, to }) => {
         if (from === null || to === null) return { day: t("result.unscheduled"), times: "" }
-        const [start, end] = [fromMinutes(from), fromMinutes(to)]
+        const start = fromMinutes(from)
+        const end = fromMinutes(to)
         return { day: dayLabel(start, plan.zone, locale), times: spanLabel(start, end, plan.zone, locale) }
       },
       room: (roomId) => {

@@ -11,7 +11,8 @@ export const mayKeep = ({ clash }: OccurrencePreview): boolean =>
 
 /** A time as form values. Midnight at the end is 24:00 of the same day. */
 export function spokenTime(slot: Interval, zone: Zone) {
-  const [from, to] = [fromMinutes(slot.from), fromMinutes(slot.to)]
+  const from = fromMinutes(slot.from)
+  const to = fromMinutes(slot.to)
   const midnight = timeOf(to, zone) === "00:00"
   return { day: dayOf(from, zone), from: timeOf(from, zone), to: midnight ? "24:00" : timeOf(to, zone) }
 }

@@ -39,8 +39,10 @@ export const emptyForm = (given: Pick<BookingForm, "roomId" | "day" | "from" | "
 
 /** The form values of an existing booking. */
 export function formOf(booking: BookingDto, zone: Zone): BookingForm {
-  const [from, to] = [fromMinutes(booking.from), fromMinutes(booking.to)]
-  const [day, last] = [dayOf(from, zone), dayOf(to, zone)]
+  const from = fromMinutes(booking.from)
+  const to = fromMinutes(booking.to)
+  const day = dayOf(from, zone)
+  const last = dayOf(to, zone)
   return {
     title: booking.title,
     roomId: booking.roomId,
@@ -89,7 +91,8 @@ export function fieldsOf(form: BookingForm) {
 
 /** The requested time, in minutes since the epoch; null while the form has none. */
 export function slotOf({ day, from, to, endDay }: BookingForm, zone: Zone): Interval | null {
-  const [start, end] = [instantOf(day, from, zone), instantOf(endDay > day ? endDay : day, to, zone)]
+  const start = instantOf(day, from, zone)
+  const end = instantOf(endDay > day ? endDay : day, to, zone)
   return start && end ? interval(toMinutes(start), toMinutes(end)) : null
 }
 

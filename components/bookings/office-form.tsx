@@ -44,7 +44,8 @@ export function OfficeForm({ settings, checks, save }: Props) {
   const { run, busy } = useAction(save, { done: t("office.saved") })
   const set = (key: keyof typeof fields) => (event: { target: { value: string } }) =>
     setFields((before) => ({ ...before, [key]: event.target.value }))
-  const [dayFrom, dayTo] = [readClock(fields.dayFrom), readClock(fields.dayTo)]
+  const dayFrom = readClock(fields.dayFrom)
+  const dayTo = readClock(fields.dayTo)
   const hoursRight = dayFrom !== null && dayTo !== null && hoursAreRight({ opensAt: dayFrom, closesAt: dayTo })
   const ahead = Number(fields.bookAhead)
   const aheadRight = Number.isInteger(ahead) && ahead >= 1 && ahead <= 1100

@@ -10,7 +10,8 @@ const whole = (text: string): number | null => (/^\d{1,3}$/.test(text.trim()) ? 
 
 /** The months as numbers; null for what is wrong. */
 export function monthsOf({ eraseMonths, auditMonths }: PrivacyChoice) {
-  const [erase, audit] = [whole(eraseMonths), whole(auditMonths)]
+  const erase = whole(eraseMonths)
+  const audit = whole(auditMonths)
   return {
     eraseMonths: erase !== null && erase <= MOST ? erase : null,
     auditMonths: audit !== null && audit <= MOST && (audit === 0 || audit >= 6) ? audit : null,

@@ -18,7 +18,8 @@ import type { BoardDay } from "./types"
 
 const HOUR = 52
 /** Height in pixels of a line of text, and of the space around it. */
-const [LINE, AROUND] = [18, 26]
+const LINE = 18
+const AROUND = 26
 
 type Week = {
   room: RoomDto

@@ -54,7 +54,11 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const router = useRouter()
   const [waiting, start] = useTransition()
   const [words, setWords] = useState<TypedWords>({
-    ...{ reason: "", approvedBy: props.approver, name: "", post: "", phone: "" },
+    reason: "",
+    approvedBy: props.approver,
+    name: "",
+    post: "",
+    phone: "",
   })
   const action = useAction(confirm, {
     done: t("confirmed"),

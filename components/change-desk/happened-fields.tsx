@@ -87,7 +87,9 @@ const LIMITS = { reason: 500, approvedBy: 50, name: 50, post: 100, phone: 40 } a
 export function TypedFields({ what, words, onChange }: TypedProps) {
   const t = useTranslations("changeDesk")
   const labels = {
-    ...{ reason: t("reason"), approvedBy: t("approvedBy"), phone: t("substitute.phone") },
+    reason: t("reason"),
+    approvedBy: t("approvedBy"),
+    phone: t("substitute.phone"),
     name: t(what === "details" ? "details.name" : "substitute.name"),
     post: t(what === "details" ? "details.post" : "substitute.post"),
   }

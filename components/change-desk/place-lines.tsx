@@ -36,7 +36,9 @@ export function PlaceLines({ places, halls, zone, why = {} }: Props) {
                 {hall.hall === ""
                   ? t("place.noHall", { count: hall.unseated })
                   : t(hall.anew ? "place.seatedAnew" : "place.seatsKept", {
-                      ...{ hall: hall.hall, seated: hall.seated, unseated: hall.unseated },
+                      hall: hall.hall,
+                      seated: hall.seated,
+                      unseated: hall.unseated,
                     })}
               </p>
             ) : null}

@@ -33,7 +33,9 @@ export function SeatsArea({ lines, zone, onMethod, onCompare }: Props) {
 }
 
 function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omit<Props, "lines">) {
-  const [t, change, locale] = [useTranslations("changeDesk"), useTranslations("lateChange"), useLocale() as Locale]
+  const t = useTranslations("changeDesk")
+  const change = useTranslations("lateChange")
+  const locale = useLocale() as Locale
   const { meetingId, title, startsAt, method, cards, strip, follows, findings, others } = line
   const day = startsAt === null ? "" : dayLabel(new Date(startsAt), zone, locale)
   if (follows !== null)

@@ -28,8 +28,13 @@ export function SumPanel({ lines, published, waiting, checkers, raisesTasks, bus
   const list = useList()
   const cardTasks = raisesTasks ? lines.cardTasks : []
   const counts = {
-    ...{ places: places.length, seats: seats.length + halls.length, lists: meetings.length, instead: instead.length },
-    ...{ tasks: tasks.length + cardTasks.length, told: told.count, calendar: meetings.length },
+    places: places.length,
+    seats: seats.length + halls.length,
+    lists: meetings.length,
+    instead: instead.length,
+    tasks: tasks.length + cardTasks.length,
+    told: told.count,
+    calendar: meetings.length,
   }
   const areas = (Object.keys(counts) as (keyof typeof counts)[]).filter((area) => counts[area] > 0)
   const total = areas.reduce((sum, area) => sum + counts[area], 0)

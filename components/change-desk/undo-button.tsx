@@ -9,7 +9,8 @@ import type { UndoAction } from "./types"
 
 /** Takes the whole change back, after saying what that means. */
 export function UndoButton({ eventId, changeId, undo }: { eventId: string; changeId: string; undo: UndoAction }) {
-  const [t, shell] = [useTranslations("changeDesk"), useTranslations("shell")]
+  const t = useTranslations("changeDesk")
+  const shell = useTranslations("shell")
   const [asking, setAsking] = useState(false)
   const action = useAction(undo, { done: t("record.undoDone"), onDone: () => setAsking(false) })
   const footer = (

@@ -13,7 +13,8 @@ export async function WholeEvent({ eventId, version, address }: Props) {
     href: `/api/events/${eventId}/documents/${kind}?${new URLSearchParams({ version, ...more })}`,
   })
   const opens = ({ what, format }: { what: string; format: string }) => t("desk.opens", { what, format })
-  const [schedule, slips] = [t("desk.schedule"), t("desk.slips")]
+  const schedule = t("desk.schedule")
+  const slips = t("desk.slips")
   const local = ["localhost", "127.0.0.1", "[::1]"].includes(new URL(address).hostname)
   return (
     <Panel title={t("desk.whole")} padded>

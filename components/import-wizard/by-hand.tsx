@@ -50,7 +50,8 @@ export function HandLines({
   valueWords: (field: string, value: string) => string
   onTake: (field: string, taken: boolean) => void
 }) {
-  const [t, shared] = [useTranslations("import.byHand"), useTranslations("import")]
+  const t = useTranslations("import.byHand")
+  const shared = useTranslations("import")
   const worded = (field: string, value: string): string => valueWords(field, value) || shared("blank")
   return changes.map(({ field, from, to, taken }) => (
     <div key={field} className="flex flex-wrap items-center gap-x-4 text-[14px]">

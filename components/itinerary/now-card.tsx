@@ -24,7 +24,8 @@ type Props = {
 /** The current or next meeting: time, place, own seat and the way to it. */
 export function NowCard({ words, entry, on, now, zone, arriveEarlyMinutes, view, children }: Props) {
   const { t, locale } = words
-  const [from, to] = [new Date(entry.startsAt), new Date(entry.endsAt)]
+  const from = new Date(entry.startsAt)
+  const to = new Date(entry.endsAt)
   const day = dayOf(from, zone)
   const near =
     day === dayOf(now, zone)

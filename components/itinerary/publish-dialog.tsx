@@ -26,7 +26,8 @@ export const instantIn = (zone: string, typed: string): Date | null => {
 
 /** Shows who will be notified before publishing, and asks for the deadline for answers. */
 export function PublishDialog({ versionId, zone, nextNumber: number, affected, actions, onClose }: Props) {
-  const [t, shell] = [useTranslations("publish"), useTranslations("shell")]
+  const t = useTranslations("publish")
+  const shell = useTranslations("shell")
   const [until, setUntil] = useState("")
   const publish = useAction(actions.publish, {
     done: (value) => t("published", { number: value.number, affected: value.affected, mails: value.mails }),

@@ -10,11 +10,9 @@ type Props = { eventId: string; zone: string; releases: PublishDesk["releases"] 
 
 /** Which way is for what: everything together here, the seats of one meeting on their own. */
 export async function ReleaseList({ eventId, zone, releases }: Props) {
-  const [t, status, locale] = [
-    await getTranslations("publish.single"),
-    await getTranslations("releases.status"),
-    (await getLocale()) as Locale,
-  ]
+  const t = await getTranslations("publish.single")
+  const status = await getTranslations("releases.status")
+  const locale = (await getLocale()) as Locale
   return (
     <Panel title={t("title")} padded>
       <p className="m-0 text-ink-2">

@@ -13,7 +13,8 @@ const toggled = <T,>(list: readonly T[], item: T, on: boolean): T[] =>
 
 /** The recipients of a notice: everybody who matches at least one choice, and single people by name. */
 export function AudienceFields({ choices, audience, onChange }: Props) {
-  const [t, people] = [useTranslations("notices"), useTranslations("people")]
+  const t = useTranslations("notices")
+  const people = useTranslations("people")
   const set = (part: Partial<Audience>) => onChange({ ...audience, ...part })
   const everybody = (
     <CheckField

@@ -12,7 +12,8 @@ import type { EnterAction, ListedReceipt } from "./types"
 
 /** 代填回执: enters an answer given by telephone. */
 export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter: EnterAction; onClose: () => void }) {
-  const [t, shell] = [useTranslations("notices"), useTranslations("shell")]
+  const t = useTranslations("notices")
+  const shell = useTranslations("shell")
   const [answer, setAnswer] = useState<GivenAnswer>("ATTEND")
   const [reason, setReason] = useState(row.reason)
   const [substituteName, setName] = useState(row.substituteName)

@@ -12,7 +12,8 @@ export function ReceiptsPanel({
   /** The path of the event. */
   base: string
 } & Pick<Overview, "receipts" | "slowest">) {
-  const [t, notices] = [useTranslations("overview"), useTranslations("notices")]
+  const t = useTranslations("overview")
+  const notices = useTranslations("notices")
   return (
     <Panel
       title={t("receipts")}

@@ -31,7 +31,8 @@ export function axisOf(
     scale,
     pieces: (from, to) =>
       drawn.flatMap((day) => {
-        const [a, b] = [Math.max(from, day.from), Math.min(to, day.to)]
+        const a = Math.max(from, day.from)
+        const b = Math.min(to, day.to)
         return a < b ? [{ left: day.left + (a - day.from) * scale, width: (b - a) * scale }] : []
       }),
   }

@@ -148,7 +148,8 @@ export function headBefore(
   index: number,
   headOf: ((row: RosterRow) => string) | null,
 ): string | null {
-  const [before, row] = [rows[index - 1], rows[index]]
+  const before = rows[index - 1]
+  const row = rows[index]
   return headOf && row && before?.groupId !== row.groupId ? headOf(row) : null
 }
 

@@ -66,7 +66,8 @@ export function FindInForm({
           slot={slot}
           days={days}
           onTake={(roomId, from, to) => {
-            const [day, end] = [dayOf(fromMinutes(from), zone), dayOf(fromMinutes(to), zone)]
+            const day = dayOf(fromMinutes(from), zone)
+            const end = dayOf(fromMinutes(to), zone)
             const clock = (minutes: number) => timeOf(fromMinutes(minutes), zone)
             onFound({ roomId: roomId ?? "", day, from: clock(from), to: clock(to), endDay: end === day ? "" : end })
             setSought(null)

@@ -13,7 +13,8 @@ const SHOWN = 12
 export function PeopleGrid({ finder, day, words }: { finder: Finder; day: FinderDay; words: FinderWords }) {
   const t = useTranslations("finder")
   const { hours } = finder.ask
-  const [from, to] = [day.from + hours.from, day.from + hours.to]
+  const from = day.from + hours.from
+  const to = day.from + hours.to
   const { roster, slots } = finder.prepared
   const lines = useMemo(() => {
     const rows = finder.classes.map(({ people, required, slot }) => ({

@@ -31,9 +31,11 @@ export function queryOf(ask: FinderAsk, slot: Interval, zone: string): Query {
 
 /** The time in the fields. An end before the start is on the next day. Null = no time. */
 export function slotOfQuery({ day, from, to }: Query, zone: string): Interval | null {
-  const [start, end] = [instantOf(day, from, zone), instantOf(day, to, zone)]
+  const start = instantOf(day, from, zone)
+  const end = instantOf(day, to, zone)
   if (!start || !end) return null
-  const [a, b] = [toMinutes(start), toMinutes(end)]
+  const a = toMinutes(start)
+  const b = toMinutes(end)
   return { from: a, to: b <= a ? b + DAY : b }
 }
 

@@ -70,7 +70,8 @@ export function RoomFinder({
     () => finderFor(askOfQuery(meeting, query, minutes, prepared), prepared),
     [meeting, query, minutes, prepared],
   )
-  const [from, to] = [wanted?.from ?? 0, wanted?.to ?? 0]
+  const from = wanted?.from ?? 0
+  const to = wanted?.to ?? 0
   const fits = useMemo(() => (from < to ? roomFits(finder, { from, to }) : []), [finder, from, to])
   const troubles = useMemo(() => (from < to ? timeReasons(finder, momentOf(finder, from, to)) : []), [finder, from, to])
   const change = (next: Query) => {

@@ -64,7 +64,9 @@ function RoomLine({ fit, first, prepared, words, onTake }: Given & { fit: RoomFi
 export function RoomList({ fits, ...given }: Given & { fits: readonly RoomFit[] }) {
   const t = useTranslations("finder")
   const of = (verdict: Verdict) => fits.filter((fit) => fit.verdict === verdict)
-  const [good, near, bad] = [of("fits"), of("near"), of("no")]
+  const good = of("fits")
+  const near = of("near")
+  const bad = of("no")
   const list = (rooms: readonly RoomFit[], mark: boolean) => (
     <ul className="m-0 list-none p-0">
       {rooms.map((fit, index) => (

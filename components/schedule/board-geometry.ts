@@ -20,7 +20,8 @@ export const ofDay = (meetings: readonly MeetingPlan[], dayFrom: number, dayTo: 
   meetings.filter(isScheduled).filter((meeting) => meeting.from < dayTo && meeting.to > dayFrom)
 
 /** The hours always shown, so that there is space to plan in the evening. */
-const [EARLY, LATE] = [7 * 60, 22 * 60]
+const EARLY = 7 * 60
+const LATE = 22 * 60
 
 /**
  * The hours to show: 7 to 22 o'clock, extended for earlier or later meetings. Full hours, in minutes since the epoch.

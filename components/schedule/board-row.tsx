@@ -25,7 +25,9 @@ const NARROWEST = 24
  * Below the first width (pixels) a meeting has no text inside. Text beside it needs the second and takes at most the
  * third.
  */
-const [TOO_NARROW, LEAST_BESIDE, MOST_BESIDE] = [56, 64, 200]
+const TOO_NARROW = 56
+const LEAST_BESIDE = 64
+const MOST_BESIDE = 200
 
 const nextIn = (blocks: readonly Laned[], { meeting, lane }: Laned): Laned["meeting"] | undefined =>
   blocks.find((other) => other.lane === lane && other.meeting.from >= meeting.to)?.meeting

@@ -11,7 +11,9 @@ import type { Marks } from "./meeting-tile"
 import type { Scene } from "./scene"
 
 /** Pixels per minute, height of a lane, width of the names. */
-const [SCALE, LANE, NAMES] = [1.4, 54, 176]
+const SCALE = 1.4
+const LANE = 54
+const NAMES = 176
 const NONE: readonly Finding[] = []
 
 /**

@@ -49,9 +49,11 @@ export function MoveDialog({
   const [seen, setSeen] = useState(meeting.revision)
 
   const wanted = useMemo<Placement | null>(() => {
-    const [start, end] = [instantOf(day, from, zone), instantOf(day, to, zone)]
+    const start = instantOf(day, from, zone)
+    const end = instantOf(day, to, zone)
     if (!start || !end) return null
-    const [a, b] = [toMinutes(start), toMinutes(end)]
+    const a = toMinutes(start)
+    const b = toMinutes(end)
     return { meetingId: meeting.id, roomId: roomId || null, from: a, to: b <= a ? b + 24 * 60 : b }
   }, [day, from, to, roomId, zone, meeting.id])
   const held = useMemo(

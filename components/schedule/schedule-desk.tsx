@@ -41,25 +41,7 @@ export type BoardState = {
   undoable: Undoable | null
 }
 
-/** The schedule of an event: its views, unscheduled meetings and conflicts. */
-export function ScheduleDesk({
-  eventId,
-  plan: planText,
-  venues,
-  narrow: guessed,
-  days,
-  state,
-  initialDay,
-  initialMove,
-  findings: findingsText,
-  waived,
-  editable,
-  mayExport,
-  waiving,
-  actions,
-  preview,
-  approval,
-}: {
+type Props = {
   eventId: string
   /**
    * A ConflictPlan as JSON. A single text is much faster to transfer than thousands of small values, and an unchanged
@@ -85,7 +67,27 @@ export function ScheduleDesk({
   actions: ScheduleActions
   preview: PreviewMove
   approval: Approval
-}) {
+}
+
+/** The schedule of an event: its views, unscheduled meetings and conflicts. */
+export function ScheduleDesk({
+  eventId,
+  plan: planText,
+  venues,
+  narrow: guessed,
+  days,
+  state,
+  initialDay,
+  initialMove,
+  findings: findingsText,
+  waived,
+  editable,
+  mayExport,
+  waiving,
+  actions,
+  preview,
+  approval,
+}: Props) {
   const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
   const [day, setDay] = useAddressChoice("day", initialDay)
   const [opened, open] = useState<Opened>(initialMove && editable ? { what: "move", placement: initialMove } : null)
@@ -120,7 +122,19 @@ export function ScheduleDesk({
     setView(next)
   }
   const shown = {
-    ...{ eventId, plan, venues, days, today, findings, editable, narrow, hand, judgement, show, open, ...planWords },
+    eventId,
+    plan,
+    venues,
+    days,
+    today,
+    findings,
+    editable,
+    narrow,
+    hand,
+    judgement,
+    show,
+    open,
+    ...planWords,
     publishedVersion: state.publishedVersion,
     kindLabels: state.kindLabels,
     fresh: live.fresh,

@@ -13,7 +13,9 @@ import { columnOf, filtered, filterKey, type Hours, hoursOf, type WeekFilter } f
 import { WeekGhost } from "./week-ghost"
 
 /** Pixels per minute, width of the hours, minimum width of a day. */
-const [SCALE, HOURS, DAY] = [0.95, 56, 220]
+const SCALE = 0.95
+const HOURS = 56
+const DAY = 220
 const NONE: readonly Finding[] = []
 
 /** The whole session with days as columns and time downwards, for everything, or for one venue, room or delegation. */

@@ -10,7 +10,8 @@ import type { Scene } from "./scene"
 import type { WeekColumn as Column, Hours } from "./week-geometry"
 
 /** Height in pixels of a line of text, and of the space around it. */
-const [LINE, AROUND] = [15, 6]
+const LINE = 15
+const AROUND = 6
 
 /** One day of the week board: its meetings from top to bottom, side by side where they overlap. */
 export function WeekColumn({

@@ -4,11 +4,13 @@ import { type BoardDay, isScheduled, type Laned, lanesOf, ofDay, type ScheduledM
 /** The hours shown for every day, in minutes after midnight. */
 export type Hours = { from: number; to: number }
 
-const [EARLY, LATE] = [8 * 60, 18 * 60]
+const EARLY = 8 * 60
+const LATE = 18 * 60
 
 /** 8 to 18 o'clock, extended for earlier or later meetings of any day; full hours. */
 export function hoursOf(meetings: readonly MeetingPlan[], days: readonly BoardDay[]): Hours {
-  let [from, to] = [EARLY, LATE]
+  let from = EARLY
+  let to = LATE
   for (const day of days)
     for (const meeting of ofDay(meetings, day.from, day.to)) {
       from = Math.min(from, Math.floor((Math.max(meeting.from, day.from) - day.from) / 60) * 60)

@@ -15,7 +15,8 @@ export function WeekGhost({ scene, day, hours, scale }: { scene: Scene; day: Boa
   const { from, to } = held.spot
   if (from >= day.to || to <= day.from) return null
   const bad = scene.judgement.findings(held).some(blocksPublishing)
-  const [top, bottom] = [Math.max(from - day.from, hours.from), Math.min(to - day.from, hours.to)]
+  const top = Math.max(from - day.from, hours.from)
+  const bottom = Math.min(to - day.from, hours.to)
   return (
     <div
       aria-hidden="true"

@@ -53,11 +53,16 @@ function Shift({
   if (before && after && !arrow)
     return <SeatFrame seat={after} look={{ ...ghost, dash: undefined, width: line(1.8) }} />
   if (before && after) {
-    const [x1, y1, x2, y2] = [px(before.x), py(before.y), px(after.x), py(after.y)]
+    const x1 = px(before.x)
+    const y1 = py(before.y)
+    const x2 = px(after.x)
+    const y2 = py(after.y)
     const length = Math.hypot(x2 - x1, y2 - y1) || 1
-    const [ux, uy] = [(x2 - x1) / length, (y2 - y1) / length]
+    const ux = (x2 - x1) / length
+    const uy = (y2 - y1) / length
     const head = Math.min(9, length / 3)
-    const [bx, by] = [x2 - ux * head, y2 - uy * head]
+    const bx = x2 - ux * head
+    const by = y2 - uy * head
     return (
       <>
         <SeatFrame seat={before} look={ghost} />
@@ -77,7 +82,8 @@ function Shift({
   }
   if (after) return <SeatFrame seat={after} look={{ colour: MARK_COLOURS.pine, width: line(2.4), out: 1.5 }} />
   if (!before) return null
-  const [x, y] = [px(before.x), py(before.y)]
+  const x = px(before.x)
+  const y = py(before.y)
   return (
     <>
       <SeatFrame seat={before} look={{ ...ghost, colour: MARK_COLOURS.seal }} />

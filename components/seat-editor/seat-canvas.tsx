@@ -71,7 +71,8 @@ export function SeatCanvas(props: Props) {
   const drawn = useMemo(() => inView(geometry, view), [geometry, view])
   const known = useMemo(() => new Map(drawn.seats.map((seat) => [seat.id, seat])), [drawn])
   const finder = useMemo(() => seatFinder(drawn.seats), [drawn])
-  const [width, height] = [px(geometry.width), py(geometry.height)]
+  const width = px(geometry.width)
+  const height = py(geometry.height)
   const [scale, setScale] = useState(USUAL_WIDTH / width)
   const detail = detailAt(scale)
   const begin = useMemo(() => usedPart(drawn, looks, width, height), [drawn, looks, width, height])

@@ -22,7 +22,12 @@ export function useLooks(
     const spoken = (person: SeatingPerson): string =>
       [person.shownName, person.groupName || t(`category.${person.category}`)].join("，")
     const ask = {
-      ...{ seats, people, groupPlace, problems, only, spoken },
+      seats,
+      people,
+      groupPlace,
+      problems,
+      only,
+      spoken,
       holds: plan.holds,
       reserves: plan.reserves,
       companion: t("companionSeat"),

@@ -38,7 +38,8 @@ export function useShow(
     if (named.current) return
     named.current = true
     const asked = new URLSearchParams(window.location.search)
-    const [who, where] = [asked.get("person"), asked.get("seat")]
+    const who = asked.get("person")
+    const where = asked.get("seat")
     if (who !== null && index.placeOf.has(who)) person(who)
     else if (where !== null && index.seatOf.has(where)) seat(where)
   })

@@ -5,7 +5,8 @@ import { px, py, UNIT_X, UNIT_Y } from "./scale"
 /** Tables under the chairs: round ones with their number, the main table in red, long ones as rectangles. */
 export function HallTables({ tables }: { tables: readonly HallTable[] }) {
   return tables.map(({ id, label, shape, main, x, y, width, height }) => {
-    const [rx, ry] = [(width * UNIT_X) / 2, (height * UNIT_Y) / 2]
+    const rx = (width * UNIT_X) / 2
+    const ry = (height * UNIT_Y) / 2
     const look = { fill: main ? "#f7e9e6" : "#f3efe6", stroke: main ? "#b3261e" : "#cfc8ba" }
     return (
       <g key={id}>
@@ -39,7 +40,8 @@ export function HallFixtures({ fixtures, chosen }: { fixtures: readonly HallFixt
   const t = useTranslations("venues")
   return fixtures.map(({ kind, name, area, x, y, width, height }, index) => {
     const look = LOOKS[kind]
-    const [w, h] = [width * UNIT_X, height * UNIT_Y]
+    const w = width * UNIT_X
+    const h = height * UNIT_Y
     const text = name || t(`fixtures.${kind}`)
     const inside = w > text.length * 9 + 4 && h > 12
     return (

@@ -104,8 +104,10 @@ export function HallFurniture({
 /** A trapezium, narrower at the back. Its corners are outside all seats. */
 function stagePath(stage: NonNullable<HallGeometry["stage"]>, turned: boolean): string {
   const slant = 14
-  const [left, right] = [px(stage.x), px(stage.x + stage.width)]
-  const [top, bottom] = [py(stage.y), py(stage.y + stage.height)]
+  const left = px(stage.x)
+  const right = px(stage.x + stage.width)
+  const top = py(stage.y)
+  const bottom = py(stage.y + stage.height)
   const [atTop, atBottom] = turned ? [-slant, 0] : [0, -slant]
   return `M${left + atTop} ${top}L${right - atTop} ${top}L${right - atBottom} ${bottom}L${left + atBottom} ${bottom}Z`
 }

@@ -22,7 +22,8 @@ export function SeatText({
   ink: string
 }) {
   if (detail === "blocks") return null
-  const [x, y] = [px(seat.x), py(seat.y)]
+  const x = px(seat.x)
+  const y = py(seat.y)
   const name = look?.text
   if (!name) {
     if (seat.blocked || detail === "surname") return null

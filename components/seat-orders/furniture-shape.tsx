@@ -115,7 +115,8 @@ function Outline({ kind, width, height }: { kind: OrderFurniture["kind"]; width:
 
 /** A car from above, front at the top. */
 function Car({ width, height }: { width: number; height: number }) {
-  const [w, h] = [width / 2, height / 2]
+  const w = width / 2
+  const h = height / 2
   const wheel = (x: number, y: number) => <rect x={x} y={y} width="6" height="22" rx="2.5" fill="#5b564d" />
   return (
     <>

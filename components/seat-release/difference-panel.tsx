@@ -54,7 +54,8 @@ export async function DifferencePanel({
 
 function wordsOf(t: Translator<"releases">, one: SeatDifference): string[] {
   const seat = (parts: SeatDifference["before"]): string => (parts ? partsWords(t, parts) : "")
-  const [before, after] = [seat(one.before), seat(one.after)]
+  const before = seat(one.before)
+  const after = seat(one.after)
   const words: string[] = []
   if (one.before && !one.after) words.push(t("changes.left", { before }))
   else if (!one.before && one.after) words.push(t("changes.came", { after }))

@@ -31,7 +31,8 @@ export async function ReleaseSteps({ desk }: { desk: ReleaseDesk }) {
   return (
     <ol aria-label={t("steps.label")} className="m-0 flex list-none flex-col gap-0 p-0 md:flex-row">
       {steps.map((step, index) => {
-        const [done, current] = [step.done !== null, index === at]
+        const done = step.done !== null
+        const current = index === at
         return (
           <li
             key={step.key}

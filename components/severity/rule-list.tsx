@@ -51,7 +51,8 @@ function RuleRow({
   value: SeverityChoice | ""
   onChange: (value: SeverityChoice | "") => void
 }) {
-  const [t, findings] = [useTranslations("rules"), useTranslations("findings")]
+  const t = useTranslations("rules")
+  const findings = useTranslations("findings")
   const title = messageOfData(findings, `titles.${code}`)
   return (
     <li className="flex flex-wrap items-center gap-x-4 gap-y-1 border-line-2 border-b px-4 py-2.5">

@@ -24,7 +24,8 @@ export function nextChair(frame: HTMLElement | null, seatId: string, key: string
   let best: { chair: HTMLElement; cost: number } | null = null
   for (const chair of chairs) {
     const [cx, cy] = middle(chair)
-    const [dx, dy] = [cx - x, cy - y]
+    const dx = cx - x
+    const dy = cy - y
     const along = dx * direction[0] + dy * direction[1]
     const aside = Math.abs(dx * direction[1]) + Math.abs(dy * direction[0])
     if (chair === here || along <= SAME) continue

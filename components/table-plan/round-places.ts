@@ -23,7 +23,8 @@ export function roundPlaces(ring: TableRing): RoundPlaces {
   const step = (2 * Math.PI) / count
   const rx = Math.max(90, count < 5 ? 0 : (CHAIR.width + CHAIR.gap) / Math.sin(step))
   const ry = Math.max(76, rx * 0.8)
-  const [width, height] = [2 * (rx + margin.x), 2 * (ry + margin.y)]
+  const width = 2 * (rx + margin.x)
+  const height = 2 * (ry + margin.y)
   return {
     width,
     height,
@@ -38,7 +39,8 @@ export function roundPlaces(ring: TableRing): RoundPlaces {
 function asInTheHall({ table, seats }: TableRing, margin: { x: number; y: number }): RoundPlaces {
   const xs = [...seats.map((seat) => seat.x), table.x - table.width / 2, table.x + table.width / 2]
   const ys = [...seats.map((seat) => seat.y), table.y - table.height / 2, table.y + table.height / 2]
-  const [left, top] = [Math.min(...xs), Math.min(...ys)]
+  const left = Math.min(...xs)
+  const top = Math.min(...ys)
   const at = (x: number, y: number) => ({
     x: (x - left) * SEAT_UNIT + margin.x,
     y: (y - top) * SEAT_UNIT * 0.7 + margin.y,

@@ -53,8 +53,26 @@ export function useTableScene({ eventId, sent, data, mayEdit, actions, undoable 
   )
   const hand = useHand({ index: standing, people, mayEdit: mayChange, make: moves.make })
   return {
-    ...{ plan, data, mayEdit, mayChange, moves, search, built, now, findings, found, shown, setShown, preview },
-    ...{ people, groups, tableOf, dietOf, seats, index, hand },
+    plan,
+    data,
+    mayEdit,
+    mayChange,
+    moves,
+    search,
+    built,
+    now,
+    findings,
+    found,
+    shown,
+    setShown,
+    preview,
+    people,
+    groups,
+    tableOf,
+    dietOf,
+    seats,
+    index,
+    hand,
   }
 }
 export type TableScene = ReturnType<typeof useTableScene>

@@ -13,7 +13,8 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
   useEffect(() => {
     const link = current && bar.current?.querySelector("[aria-current]")
     if (!bar.current || !link) return
-    const [frame, place] = [bar.current.getBoundingClientRect(), link.getBoundingClientRect()]
+    const frame = bar.current.getBoundingClientRect()
+    const place = link.getBoundingClientRect()
     bar.current.scrollLeft += place.left - frame.left - (frame.width - place.width) / 2
   }, [current])
   return (

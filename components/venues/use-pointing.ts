@@ -19,7 +19,8 @@ function hallPoint(drawing: SVGSVGElement, at: WindowPoint, geometry: HallGeomet
   const matrix = drawing.getScreenCTM()
   if (!matrix) return null
   const point = new DOMPoint(at.x, at.y).matrixTransform(matrix.inverse())
-  const [x, y] = [point.x / UNIT_X, point.y / UNIT_Y]
+  const x = point.x / UNIT_X
+  const y = point.y / UNIT_Y
   return view === "stage" ? { x: geometry.width - x, y: geometry.height - y } : { x, y }
 }
 

@@ -79,7 +79,8 @@ export async function keepServing(keep: Keep, patience = PATIENCE): Promise<void
     if (asked) return
     inARow = performance.now() - began > patience.settled ? 0 : inARow + 1
     const wait = patience.waits[Math.min(Math.max(inARow - 1, 0), patience.waits.length - 1)] ?? 0
-    const [end, seconds] = [nameOfEnd(child), wait / 1000]
+    const end = nameOfEnd(child)
+    const seconds = wait / 1000
     console.error(
       `网站意外停止（${end}），${seconds} 秒后重新启动。 The web server stopped (${end}); starting it again in ${seconds} s.`,
     )

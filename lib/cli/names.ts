@@ -59,7 +59,8 @@ const translator = (locale: Locale) => wordsFor(locale, "names")
 export async function run(argv: string[]): Promise<number> {
   const options = read(argv)
   if ("problem" in options) {
-    const [zhWords, enWords] = [translator("zh-CN"), translator("en")]
+    const zhWords = translator("zh-CN")
+    const enWords = translator("en")
     console.error(zhWords("bad_option", { reason: options.problem }))
     console.error([zhWords("usage"), zhWords("why.usage"), enWords("usage"), enWords("why.usage")].join("\n"))
     return 2

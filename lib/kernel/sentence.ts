@@ -61,7 +61,8 @@ function written(value: SentenceValue, { locale, zone, word }: Wording): string 
     const at = fromMinutes(value.dayAndTime)
     return `${dayLabel(at, zone, locale)} ${timeOf(at, zone)}`
   }
-  const [from, to] = [fromMinutes(value.from), fromMinutes(value.to)]
+  const from = fromMinutes(value.from)
+  const to = fromMinutes(value.to)
   return `${dayLabel(from, zone, locale)} ${spanLabel(from, to, zone, locale)}`
 }
 

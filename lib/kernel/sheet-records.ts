@@ -25,7 +25,8 @@ export type SheetRecord = {
 type Rows = readonly (readonly Cell[])[]
 
 const sameHeading = (a: Cell | undefined, b: Cell | undefined): boolean => {
-  const [one, other] = [textOf(a), textOf(b)]
+  const one = textOf(a)
+  const other = textOf(b)
   return one !== "" && other !== "" && one.length < 100 && normaliseHeader(one) === normaliseHeader(other)
 }
 

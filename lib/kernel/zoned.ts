@@ -14,7 +14,11 @@ export function instantOf(day: string, time: string, zone: Zone): Date | null {
   const d = /^(\d{4})-(\d{2})-(\d{2})$/.exec(day)
   const t = /^(\d{1,2}):(\d{2})$/.exec(time)
   if (!d || !t) return null
-  const [year, month, date, hour, minute] = [Number(d[1]), Number(d[2]), Number(d[3]), Number(t[1]), Number(t[2])]
+  const year = Number(d[1])
+  const month = Number(d[2])
+  const date = Number(d[3])
+  const hour = Number(t[1])
+  const minute = Number(t[2])
   if (month < 1 || month > 12 || date < 1 || date > 31 || hour > 24 || minute > 59) return null
   const wall = Date.UTC(year, month - 1, date, hour, minute)
   if (hour < 24 && new Date(wall).getUTCDate() !== date) return null

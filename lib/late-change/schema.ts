@@ -41,7 +41,10 @@ const whatHappened = z.discriminatedUnion("what", [
   z.object({ what: z.literal("seat"), hallId: idInput, seat: z.string().trim().min(1).max(60) }),
   /** A meeting at another time, with all meetings below it. `roomId` "" = the same room. */
   z.object({
-    ...{ what: z.literal("time"), meetingId: idInput, day: calendarDay, from: clockTime },
+    what: z.literal("time"),
+    meetingId: idInput,
+    day: calendarDay,
+    from: clockTime,
     roomId: z.string().max(64).default(""),
   }),
   /** A room that cannot be used for a part of the event. */

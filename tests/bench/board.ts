@@ -7,7 +7,9 @@ import type { BenchLine } from "./line"
 import { median } from "./merge"
 import { startProduct } from "./server/start"
 
-const [LOADS, SECONDS, DRAGS] = [5, 2, 3]
+const LOADS = 5
+const SECONDS = 2
+const DRAGS = 3
 
 /** The day board with 60 rooms, seven days and 600 meetings in Chromium, served by the built product. */
 export async function bench(): Promise<BenchLine[]> {
@@ -41,22 +43,25 @@ export async function bench(): Promise<BenchLine[]> {
     const frames = drags.map((one) => one.frames)
     return [
       {
-        ...{ name: "Board, 60 rooms × 7 days × 600 meetings: asked for to first paint", value: median(painted) },
-        ...{
-          unit: "ms",
-          limit: 500,
-          note: `${spread(painted)}; first byte ${median(answered).toFixed(0)}, a board that answers ${median(alive).toFixed(0)}`,
-        },
+        name: "Board, 60 rooms × 7 days × 600 meetings: asked for to first paint",
+        value: median(painted),
+        unit: "ms",
+        limit: 500,
+        note: `${spread(painted)}; first byte ${median(answered).toFixed(0)}, a board that answers ${median(alive).toFixed(0)}`,
       },
       {
-        ...{ name: "Board: frames while a meeting is dragged", value: median(frames), unit: "frames/s", limit: 50 },
-        ...{
-          least: true,
-          note: `${spread(frames)}; slowest move ${Math.max(...drags.map((one) => one.slowest)).toFixed(1)} ms`,
-        },
+        name: "Board: frames while a meeting is dragged",
+        value: median(frames),
+        unit: "frames/s",
+        limit: 50,
+        least: true,
+        note: `${spread(frames)}; slowest move ${Math.max(...drags.map((one) => one.slowest)).toFixed(1)} ms`,
       },
       {
-        ...{ name: "Board: a change made on one board seen on another", value: median(heard), unit: "ms", limit: 2000 },
+        name: "Board: a change made on one board seen on another",
+        value: median(heard),
+        unit: "ms",
+        limit: 2000,
         note: spread(heard),
       },
     ]

@@ -53,7 +53,9 @@ type Measured = { moved: number; answers: number; deadlocks: number; seconds: nu
 async function movers(move: (writer: number, n: number) => Promise<"moved" | "taken" | "deadlock">): Promise<Measured> {
   const started = performance.now()
   const seconds = (): number => (performance.now() - started) / 1000
-  let [moved, answers, deadlocks] = [0, 0, 0]
+  let moved = 0
+  let answers = 0
+  let deadlocks = 0
   await Promise.all(
     Array.from({ length: WRITERS }, async (_, writer) => {
       const random = randomOf(writer + 1)
@@ -189,12 +191,19 @@ export async function bench(): Promise<BenchLine[]> {
   const answers = (store.answers / store.seconds).toFixed(0)
   return [
     {
-      ...{ name: "Bookings moved in one hot room by 16, to one connection's commits", value: moved / one, unit: "×" },
-      ...{ limit: 0.6, least: true },
+      name: "Bookings moved in one hot room by 16, to one connection's commits",
+      value: moved / one,
+      unit: "×",
+      limit: 0.6,
+      least: true,
       note: `${moved.toFixed(0)}/s to ${one.toFixed(0)}/s, ${answers} answers/s; the constraint alone: ${(bare.moved / bare.seconds).toFixed(1)}/s, ${bare.deadlocks} deadlocks in ${SECONDS} s`,
     },
     {
-      ...{ name: "Bookings made, 16 writers in one room", value: own, unit: "/s", limit: 200, least: true },
+      name: "Bookings made, 16 writers in one room",
+      value: own,
+      unit: "/s",
+      limit: 200,
+      least: true,
     },
   ]
 }

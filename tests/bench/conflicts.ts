@@ -38,31 +38,25 @@ function plan(): ConflictPlan {
   const meetings = Array.from({ length: MEETINGS }, (_, i): MeetingPlan => {
     const from = start + Math.floor(i / 10) * 1440 + (i % 10) * 60
     return {
-      ...{
-        id: `m${i}`,
-        eventId: "e",
-        parentId: null,
-        code: "",
-        title: `m${i}`,
-        kind: "",
-        from,
-        to: from + (i % 10 === 5 ? 70 : 40),
-      },
-      ...{
-        roomId: `r${i % 10}`,
-        layout: "",
-        scopeText: "",
-        chairText: "",
-        note: "",
-        dress: "",
-        position: i,
-        cancelled: false,
-      },
-      ...{
-        revision: 0,
-        agenda: [],
-        scopes: [{ role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY", participationId: null }],
-      },
+      id: `m${i}`,
+      eventId: "e",
+      parentId: null,
+      code: "",
+      title: `m${i}`,
+      kind: "",
+      from,
+      to: from + (i % 10 === 5 ? 70 : 40),
+      roomId: `r${i % 10}`,
+      layout: "",
+      scopeText: "",
+      chairText: "",
+      note: "",
+      dress: "",
+      position: i,
+      cancelled: false,
+      revision: 0,
+      agenda: [],
+      scopes: [{ role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY", participationId: null }],
     }
   })
   const travel = Object.fromEntries([0, 1, 2].flatMap((a) => [0, 1, 2].map((b) => [`v${a}>v${b}`, a === b ? 0 : 15])))
@@ -89,7 +83,10 @@ function wholePlanLine(): BenchLine {
   }
   const [first = 0, ...warm] = times
   return {
-    ...{ name: "conflicts of 3,000 people × 100 meetings", value: Math.min(...warm), unit: "ms", limit: 250 },
+    name: "conflicts of 3,000 people × 100 meetings",
+    value: Math.min(...warm),
+    unit: "ms",
+    limit: 250,
     note: `${found} findings; first run ${first.toFixed(0)} ms`,
   }
 }

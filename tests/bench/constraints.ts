@@ -62,7 +62,9 @@ const ABSENT = [4, 130, 700, 990, 1300, 1600, 2400, 2900]
  * change, and a proof.
  */
 export async function bench(): Promise<BenchLine[]> {
-  const [small, middle, large] = [required(1000, 20), required(3000, 60), required(10_000, 200)]
+  const small = required(1000, 20)
+  const middle = required(3000, 60)
+  const large = required(10_000, 200)
   const constraints = middle.constraints ?? []
   const one = timed(() => seatHall(small))
   const bare = timed(() => seatHall({ ...middle, constraints: [] }))

@@ -7,7 +7,10 @@ import type { BenchLine } from "./line"
 import { median } from "./merge"
 import { startProduct } from "./server/start"
 
-const [LOADS, CLICKS, SECONDS, GESTURES] = [5, 41, 2, 3]
+const LOADS = 5
+const CLICKS = 41
+const SECONDS = 2
+const GESTURES = 3
 
 /** The seating editor with 3,000 seats and 3,000 people in Chromium, served by the built product. */
 export async function bench(): Promise<BenchLine[]> {
@@ -34,7 +37,8 @@ async function measured(page: Page, address: string): Promise<BenchLine[]> {
   const mounts: number[] = []
   for (let n = 0; n < LOADS; n++) mounts.push(await mountTime(page, address))
   const [first, ...clicks] = await selectTimes(page, CLICKS)
-  const [work, painted] = [clicks.map((one) => one.work), clicks.map((one) => one.painted)]
+  const work = clicks.map((one) => one.work)
+  const painted = clicks.map((one) => one.painted)
   const frames = { pan: [] as number[], zoom: [] as number[] }
   for (let n = 0; n < GESTURES; n++) {
     frames.pan.push(await framesDuring(page, "pan", SECONDS))

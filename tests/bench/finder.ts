@@ -120,7 +120,10 @@ export async function bench(): Promise<BenchLine[]> {
   const sixty = fastest(50, () => roomFits(finder, { from: start + 60, to: start + 120 }))
   return [
     {
-      ...{ name: "640 times × 5 rooms with reasons", value: five, unit: "ms", limit: 20 },
+      name: "640 times × 5 rooms with reasons",
+      value: five,
+      unit: "ms",
+      limit: 20,
       note: `${free} places; asked plainly, without reasons: ${naive.toFixed(0)} ms`,
     },
     { name: "60 rooms ranked with reasons", value: sixty, unit: "ms", limit: 1 },

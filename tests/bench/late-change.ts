@@ -41,7 +41,8 @@ async function stage(): Promise<Stage> {
   endLater(data, server.place)
   await migrate(server.url)
   process.env.DATABASE_URL = server.url
-  const [actor, checker] = [await makeUser("organiser", "ORGANISER"), await makeUser("checker", "CHECKER")]
+  const actor = await makeUser("organiser", "ORGANISER")
+  const checker = await makeUser("checker", "CHECKER")
   const { eventId } = await largeEvent(actor, { seated: 3 })
   await db().eventMember.create({ data: { eventId, userId: checker.id } })
   const access = await eventFor(actor, eventId)

@@ -34,7 +34,8 @@ const make = (filled: boolean): Promise<Prepared<LargeEvent>> =>
   prepared(async (administrator) => {
     const event = await largeEvent(administrator)
     if (filled) {
-      const [rooms, people] = [await db().room.findMany({ take: 30 }), await db().person.findMany({ take: 500 })]
+      const rooms = await db().room.findMany({ take: 30 })
+      const people = await db().person.findMany({ take: 500 })
       await pastEvents(
         TEN_YEARS,
         rooms.map(({ id }) => id),
@@ -56,7 +57,8 @@ async function compare(fresh: Prepared<LargeEvent>, old: Prepared<LargeEvent>): 
   try {
     const pairs: Pair[] = []
     for (const [name, path] of Object.entries(PAGES)) {
-      const [before, after] = [[] as number[], [] as number[]]
+      const before = [] as number[]
+      const after = [] as number[]
       for (let round = 0; round < ROUNDS; round++) {
         before.push(await ask(one, fresh, path))
         after.push(await ask(other, old, path))

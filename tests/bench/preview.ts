@@ -21,7 +21,8 @@ async function stage() {
   process.env.DATABASE_URL = server.url
   const actor = await makeUser("organiser", "ORGANISER")
   const file = { name: "5000.xlsx", bytes: await rosterFile(ROWS) }
-  const [empty, full] = [await makeEvent(actor), await makeEvent(actor)]
+  const empty = await makeEvent(actor)
+  const full = await makeEvent(actor)
   const done = await importRosterFile(actor, full, file.bytes, file.name)
   if (!done.ok) throw new Error(done.refusal.code)
   return { actor, file, empty, full }

@@ -59,7 +59,8 @@ export async function bench(): Promise<BenchLine[]> {
     const done = await wholePath(product.address, ready)
     await load(product.address, ready.links, WARM_UP)
     const server = webServer(product.pid)
-    const [end, most] = [residentMb(server, "VmRSS"), residentMb(server, "VmHWM")]
+    const end = residentMb(server, "VmRSS")
+    const most = residentMb(server, "VmHWM")
     const rested = await residentAtRest(product)
     const launcher = residentMb([product.pid], "VmRSS")
     for (let round = 1; round < PATHS; round++) await wholePath(product.address, ready)

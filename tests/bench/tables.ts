@@ -26,7 +26,10 @@ function banquet(tables: number, size: number): TableProblem {
   const classes = Array.from({ length: guests }, (_, guest) => guest % tables)
   const apart = Array.from({ length: tables / 2 }, (_, n) => [2 * n, 2 * n + 1])
   return {
-    ...{ capacities: new Array<number>(tables).fill(size), blocked: [], guests, fixed: [] },
+    capacities: new Array<number>(tables).fill(size),
+    blocked: [],
+    guests,
+    fixed: [],
     rules: [
       { id: "whole", weight: 10, kind: "whole", classes },
       ...apart.map((pair, n) => ({ id: `apart${n}`, weight: "hard" as const, kind: "apart" as const, guests: pair })),
@@ -44,7 +47,10 @@ function banquet(tables: number, size: number): TableProblem {
 const line = (name: string, runs: readonly { ms: number | null; steps: number }[], limit: number): BenchLine => {
   const times = runs.map((run) => run.ms ?? Number.POSITIVE_INFINITY).sort((a, b) => a - b)
   return {
-    ...{ name, value: times.at(-1) ?? 0, unit: "ms", limit },
+    name,
+    value: times.at(-1) ?? 0,
+    unit: "ms",
+    limit,
     note: `slowest of ${runs.length} seeds; median ${(times[Math.floor(times.length / 2)] ?? 0).toFixed(0)} ms`,
   }
 }

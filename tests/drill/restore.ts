@@ -16,7 +16,8 @@ export async function drill({ times }: Bounds): Promise<BenchLine[]> {
   delete process.env.DATABASE_URL
   const folder = mkdtempSync(path.join(tmpdir(), "huiwu-drill-"))
   const key = backupKey({ data, key: undefined, plain: false })
-  const [whole, damaged] = [path.join(folder, "whole.huiwu"), path.join(folder, "damaged.huiwu")]
+  const whole = path.join(folder, "whole.huiwu")
+  const damaged = path.join(folder, "damaged.huiwu")
   try {
     const made = await main(["backup", whole, "--data", data])
     const { tables } = await tryRestore({ file: whole, key })

@@ -111,7 +111,9 @@ for (const file of files) {
 
 const crashes: string[] = []
 let slowest = { ms: 0, name: "" }
-let [read, refused, most] = [0, 0, 0]
+let read = 0
+let refused = 0
+let most = 0
 const before = process.memoryUsage().rss
 for (let turn = 0; turn < Number(process.argv[2]); turn++) {
   const file = files[turn % files.length]

@@ -241,7 +241,8 @@ test("the sample's faults: one by dragging, the others by what is offered; after
 })
 
 test("two at one board: changes arrive by themselves and are named, a stale move is refused and loses nothing", async () => {
-  const [one, two] = [await boardOf("zuzhi", "2027-01-12", TALL), await boardOf("admin", "2027-01-12", TALL)]
+  const one = await boardOf("zuzhi", "2027-01-12", TALL)
+  const two = await boardOf("admin", "2027-01-12", TALL)
   const title = "材料组碰头会"
   await newMeeting(one, title, "2027-01-12", "第一会议室（55 座）")
   await block(two, title).waitFor()
@@ -329,12 +330,14 @@ test("by finger: a long press picks up, a short one scrolls", async () => {
   const page = await boardOf("zuzhi", "2027-01-12", { ...TALL, hasTouch: true })
   const title = "会务组碰头会"
   await newMeeting(page, title, "2027-01-12", "第一会议室（55 座）")
-  const [start, goal] = [await block(page, title).boundingBox(), await row(page, "第二会议室").boundingBox()]
+  const start = await block(page, title).boundingBox()
+  const goal = await row(page, "第二会议室").boundingBox()
   if (!start || !goal) throw new Error("not on screen")
   const cdp = await page.context().newCDPSession(page)
   const touch = (type: "touchStart" | "touchMove" | "touchEnd", x: number, y: number) =>
     cdp.send("Input.dispatchTouchEvent", { type, touchPoints: type === "touchEnd" ? [] : [{ x, y }] })
-  const [x, y] = [start.x + 20, start.y + 12]
+  const x = start.x + 20
+  const y = start.y + 12
 
   // Moved before it was rested on: nothing is picked up.
   await touch("touchStart", x, y)
@@ -345,7 +348,8 @@ test("by finger: a long press picks up, a short one scrolls", async () => {
   await block(page, title).scrollIntoViewIfNeeded()
   const again = await block(page, title).boundingBox()
   if (!again) throw new Error("not on screen")
-  const [left, top] = [again.x + 20, again.y + 12]
+  const left = again.x + 20
+  const top = again.y + 12
   await touch("touchStart", left, top)
   await page.locator("[data-card]").waitFor()
   for (const part of [0.3, 0.6, 1]) await touch("touchMove", left, top + (goal.y - start.y) * part)

@@ -116,7 +116,8 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
 
   // Seats: nobody sits on the place of the absent one twice, and nobody else lost theirs.
   for (const { id, title } of seated) {
-    const [was, is] = [before.get(id) ?? new Map(), await storedSeats(id)]
+    const was = before.get(id) ?? new Map()
+    const is = await storedSeats(id)
     expect(is.has(gone.id), title).toBe(false)
     expect(is.size, title).toBe(was.size - (was.has(gone.id) ? 1 : 0))
     expect(new Set(is.values()).size, title).toBe(is.size)
@@ -247,7 +248,8 @@ test("the hall is lost for a morning: its meeting moves with its seats, and ever
 })
 
 test("a new rank moves the cards between the old place and the new one, in every meeting", async () => {
-  const [sixth, third] = [await onRostrum(6), await onRostrum(3)]
+  const sixth = await onRostrum(6)
+  const third = await onRostrum(3)
   const page = await signedIn("zuzhi", `/events/${eventId}/change?what=rank&who=${sixth.id}`)
   await page.getByLabel("新的排名").fill("3")
   await page.getByLabel("新的排名").blur()

@@ -168,7 +168,8 @@ test("somebody is chosen, picked up, put on another seat and brought back", asyn
   const eventId = await sample.eventId()
   const meetingId = await sample.meetingId(eventId, "7")
   const page = await signedIn("zuzhi", `/events/${eventId}/seating/${meetingId}`, SIZE)
-  const [from, to] = ["6 排 21 座", "16 排 5 座"]
+  const from = "6 排 21 座"
+  const to = "16 排 5 座"
   const labelOf = (seat: string) =>
     page.waitForFunction((name) => {
       const found = [...document.querySelectorAll('[role="option"]')]

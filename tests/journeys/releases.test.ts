@@ -8,7 +8,8 @@ import { fitsWidth, signedIn } from "./steps/sign-in"
 useBrowser()
 
 /** The third plenary: nobody else submits its seats. */
-let [event, meeting] = ["", ""]
+let event = ""
+let meeting = ""
 beforeAll(async () => {
   const eventId = await sample.eventId()
   meeting = await sample.meetingId(eventId, "11")
@@ -104,7 +105,8 @@ test("cards of the release; one move makes two cards and the chart stale; only t
 
   await page.goto(`${event}/seating/${meeting}`)
   await hall(page).getByRole("option").first().waitFor()
-  const [from, to] = ["6 排 23 座", "6 排 21 座"]
+  const from = "6 排 23 座"
+  const to = "6 排 21 座"
   const [one, other] = [await sitter(page, from), await sitter(page, to)].map((label) => label.split("，")[0] ?? "")
   await seat(page, from).click()
   await seat(page, from).press("Enter")

@@ -88,7 +88,8 @@ test("用餐时间不足 set to refuse: what leaves no time for lunch is not sav
 
 test("a conflict is lived with until a day, by name and with a reason; a change of the meeting opens it again", async () => {
   const page = await boardOf("zuzhi", DAY)
-  const [title, small] = ["小会场碰头会", "可容纳"]
+  const title = "小会场碰头会"
+  const small = "可容纳"
   await newMeeting(page, title, /贵宾室/)
   await findingOf(page, title, small).getByRole("button", { name: "注明理由" }).focus()
   await page.keyboard.press("Enter")
@@ -161,7 +162,8 @@ async function setApproval(page: Page, room: string, wanted: boolean): Promise<v
 
 test("a room that needs a yes: asked for from the conflict, given from the meeting with a note, lapsed when it is moved", async () => {
   const page = await signedIn("zuzhi", "/venues")
-  const [title, room] = ["须批准的碰头会", "第三会议室"]
+  const title = "须批准的碰头会"
+  const room = "第三会议室"
   await setApproval(page, room, true)
   await page.goto(`/events/${await sample.eventId()}/schedule?day=${DAY}`)
   await alive(page)

@@ -8,7 +8,8 @@ import { fitsWidth, signedIn } from "./steps/sign-in"
 useBrowser()
 
 /** Two neighbours of one delegation, and rows far behind where nobody sits. */
-const [A, B] = ["6 排 23 座", "6 排 21 座"]
+const A = "6 排 23 座"
+const B = "6 排 21 座"
 const EMPTY = "16 排 5 座"
 
 async function editor(loginName: string, options: Parameters<typeof signedIn>[2] = {}): Promise<Page> {
@@ -29,7 +30,8 @@ const redo = (page: Page) => page.getByRole("button", { name: "重做" })
 
 test("by mouse: dragged and swapped, put back with Escape, taken back and done again", async () => {
   const page = await editor("zuzhi")
-  const [first, second] = [nameOf(await sitter(page, A)), nameOf(await sitter(page, B))]
+  const first = nameOf(await sitter(page, A))
+  const second = nameOf(await sitter(page, B))
   expect(first).not.toBe("")
   expect(second).not.toBe("")
   const card = page.locator("div[aria-hidden=true]").filter({ hasText: first })
@@ -72,7 +74,8 @@ test("by mouse: a framed block keeps its shape, is locked and unlocked as steps,
   const goal = ["15 排 23 座", "15 排 21 座", "16 排 23 座", "16 排 21 座"]
   const names = await Promise.all(block.map(async (one) => nameOf(await sitter(page, one))))
   await page.getByRole("button", { name: "框选" }).click()
-  const [from, to] = [await spot(page, "6 排 23 座"), await spot(page, "7 排 21 座")]
+  const from = await spot(page, "6 排 23 座")
+  const to = await spot(page, "7 排 21 座")
   await page.mouse.move(from.x - 6, from.y - 6)
   await page.mouse.down()
   await page.mouse.move(to.x + 6, to.y + 6, { steps: 4 })
@@ -105,7 +108,8 @@ test("by mouse: a framed block keeps its shape, is locked and unlocked as steps,
 
 test("by keyboard alone: walk, carry, extend, row, lock, tray, search, help; all taken back", async () => {
   const page = await editor("zuzhi")
-  const [first, second] = [nameOf(await sitter(page, A)), nameOf(await sitter(page, B))]
+  const first = nameOf(await sitter(page, A))
+  const second = nameOf(await sitter(page, B))
   await page.keyboard.press("/")
   await page.waitForFunction(() => document.activeElement?.getAttribute("role") === "combobox")
   await page.keyboard.type("6排23座")
@@ -241,8 +245,10 @@ async function nothingMoreRead(page: Page): Promise<void> {
 }
 
 test("two people: changes appear, the later one at the same seat hears who was faster and loses nothing else", async () => {
-  const [one, two] = [await editor("zuzhi"), await editor("admin")]
-  const [first, second] = [nameOf(await sitter(one, A)), nameOf(await sitter(one, B))]
+  const one = await editor("zuzhi")
+  const two = await editor("admin")
+  const first = nameOf(await sitter(one, A))
+  const second = nameOf(await sitter(one, B))
   await saved(one, () => drag(one, A, EMPTY))
   await sitsThere(two, EMPTY, first)
   await sitsThere(two, A, "")

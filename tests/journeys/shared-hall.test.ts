@@ -11,7 +11,8 @@ useBrowser()
 const FIRST = "第一次全体会议（开幕）"
 const ids = async () => {
   const eventId = await sample.eventId()
-  const [first, second] = [await sample.meetingId(eventId, "4"), await sample.meetingId(eventId, "7")]
+  const first = await sample.meetingId(eventId, "4")
+  const second = await sample.meetingId(eventId, "7")
   const path = (meetingId: string) => `/events/${eventId}/seating/${meetingId}`
   return { first, second, path }
 }
@@ -40,7 +41,8 @@ test("one hall for two plenaries: moved there, moved here; refused here with the
 
   // Moved at the first plenary: the open page of the second follows by itself.
   const other = await seatingPage("admin", path(first))
-  const [from, empty] = ["6 排 23 座", "16 排 5 座"]
+  const from = "6 排 23 座"
+  const empty = "16 排 5 座"
   const mover = await nameAt(other, from)
   expect(mover).not.toBe("")
   expect(await nameAt(page, from)).toBe(mover)

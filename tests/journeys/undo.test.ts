@@ -31,7 +31,8 @@ test("a meeting, a seat and a person are changed; after everything is loaded ane
   const eventId = await sample.eventId()
   const seating = `/events/${eventId}/seating/${await sample.meetingId(eventId, "7")}`
   const people = `/events/${eventId}/people?search=${encodeURIComponent("欧阳志远")}`
-  const [A, EMPTY] = ["6 排 23 座", "16 排 5 座"]
+  const A = "6 排 23 座"
+  const EMPTY = "16 排 5 座"
 
   const page = await boardOf("zuzhi", "2027-01-12", TALL)
   const title = "撤销演练碰头会"
@@ -64,7 +65,8 @@ test("a meeting, a seat and a person are changed; after everything is loaded ane
 
   await editor(page, seating)
   // A double click looks at somebody; a click elsewhere afterwards moves nobody.
-  const [there, elsewhere] = [await spot(page, EMPTY), await spot(page, "6 排 21 座")]
+  const there = await spot(page, EMPTY)
+  const elsewhere = await spot(page, "6 排 21 座")
   await page.mouse.dblclick(there.x, there.y)
   await page.getByRole("heading", { name }).waitFor()
   await page.mouse.click(elsewhere.x, elsewhere.y)

@@ -19,7 +19,8 @@ useBrowser()
 
 // Always to come, and never on the days of the sample session: the halls are free.
 const YEAR = new Date().getFullYear() + 1
-const [FIRST, SECOND] = [`${YEAR}-03-02`, `${YEAR}-03-03`]
+const FIRST = `${YEAR}-03-02`
+const SECOND = `${YEAR}-03-03`
 const TITLE = `青石县第十届人民代表大会第三次会议（${YEAR}年）`
 
 async function newEvent(page: Page): Promise<string> {

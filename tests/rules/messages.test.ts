@@ -71,7 +71,8 @@ it("every language has a folder of words, and every folder is a language", () =>
 describe.each(others.flatMap((locale) => namespaces.map((file) => [locale, file] as const)))(
   "%s/%s",
   (locale, file) => {
-    const [chinese, translated] = [new Map(flat(read(SOURCE, file))), new Map(flat(read(locale, file)))]
+    const chinese = new Map(flat(read(SOURCE, file)))
+    const translated = new Map(flat(read(locale, file)))
 
     it("has the same keys as the Chinese", () => {
       expect([...translated.keys()].sort()).toEqual([...chinese.keys()].sort())
@@ -82,7 +83,8 @@ describe.each(others.flatMap((locale) => namespaces.map((file) => [locale, file]
         const other = translated.get(key) ?? ""
         if (!words.trim() || !other.trim()) return [`${key}: empty`]
         try {
-          const [inChinese, inOther] = [argumentsOf(words, SOURCE).join(), argumentsOf(other, locale).join()]
+          const inChinese = argumentsOf(words, SOURCE).join()
+          const inOther = argumentsOf(other, locale).join()
           return inChinese === inOther ? [] : [`${key}: {${inChinese}} / {${inOther}}`]
         } catch (error) {
           return [`${key}: ${(error as Error).message}`]

@@ -24,7 +24,10 @@ import { meeting, planOf, ZONE } from "./occupancy/plans"
 usePseudoLanguage()
 
 type Part = { type: number; value: string; options?: Record<string, { value: Part[] }>; children?: Part[] }
-const [LITERAL, SELECT, POUND, TAG] = [0, 5, 7, 8]
+const LITERAL = 0
+const SELECT = 5
+const POUND = 7
+const TAG = 8
 
 /** A value for every argument of a message: a branch that exists, a number, or text through which tags pass. */
 const valuesOf = (parts: readonly Part[]): [string, unknown][] =>
@@ -76,7 +79,9 @@ describe("nothing is said beside the messages", () => {
     const about = { participationIds: [], seatIds: [], severity: "warning" } as const
     const seating = [
       {
-        ...{ meetingId: "甲", title: "甲", from: 0 },
+        meetingId: "甲",
+        title: "甲",
+        from: 0,
         alarm: { number: 2, people: 3, names: ["辛", "壬"] },
         findings: [{ ...about, code: "without_seat" as const, count: 2, names: { list: ["辛", "壬"] } }],
       },
@@ -103,8 +108,15 @@ describe("nothing is said beside the messages", () => {
     const t = wordsFor(DEFAULT_LOCALE, "changes")
     const lines = changes.map((change) => changeWords(change, t, ZONE, DEFAULT_LOCALE))
     const ask = {
-      ...{ eventId: "e", eventTitle: "丙", to: "", name: "丁", title: "戊", body: "己", pageOf: "庚" },
-      ...{ answerBy: "2027-01-11 18:00", wantsAnswer: true },
+      eventId: "e",
+      eventTitle: "丙",
+      to: "",
+      name: "丁",
+      title: "戊",
+      body: "己",
+      pageOf: "庚",
+      answerBy: "2027-01-11 18:00",
+      wantsAnswer: true,
     }
     const { subject, text } = composeMail({ ...ask, lines }, wordsFor(DEFAULT_LOCALE, "notices"))
     expect(text.match(/^· /gm)).toHaveLength(changes.length)

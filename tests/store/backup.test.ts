@@ -228,7 +228,8 @@ describe("a sealed backup", () => {
     [
       "two pieces exchanged",
       (bytes) => {
-        const [first, second] = [bytes.subarray(START, START + PIECE), bytes.subarray(START + PIECE, START + 2 * PIECE)]
+        const first = bytes.subarray(START, START + PIECE)
+        const second = bytes.subarray(START + PIECE, START + 2 * PIECE)
         return Buffer.concat([bytes.subarray(0, START), second, first, bytes.subarray(START + 2 * PIECE)])
       },
     ],

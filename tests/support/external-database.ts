@@ -34,7 +34,8 @@ function certify(key: string, certificate: string): void {
 export async function externalServer(fill: (url: string) => Promise<void>): Promise<TestDatabase> {
   const data = mkdtempSync(path.join(tmpdir(), "huiwu-external-"))
   chmodSync(data, 0o711)
-  const [key, certificate] = [path.join(data, "key.pem"), path.join(data, "certificate.pem")]
+  const key = path.join(data, "key.pem")
+  const certificate = path.join(data, "certificate.pem")
   certify(key, certificate)
   // As root, the server runs as a user of its own, and takes no key that belongs to somebody else.
   const { owner } = placeOf(data)

@@ -7,7 +7,8 @@ import { inventedName } from "./roster-file"
 const ZONE = "Asia/Shanghai"
 /** 08:30 in Shanghai on the first day, 12 January 2027. */
 const FIRST = Date.UTC(2027, 0, 12, 0, 30)
-const [MINUTE, DAY] = [60_000, 86_400_000]
+const MINUTE = 60_000
+const DAY = 86_400_000
 const PLENARIES = 3
 const PRESIDIUM = 60
 

@@ -14,7 +14,9 @@ function untar(archive: Buffer, into: string): void {
   for (let at = 0; at + 512 <= archive.length && archive[at] !== 0; ) {
     const text = (from: number, length: number): string =>
       archive.toString("utf8", at + from, at + from + length).replace(/\0.*$/s, "")
-    const [name, size, kind] = [text(345, 155) + text(0, 100), Number.parseInt(text(124, 12), 8), text(156, 1)]
+    const name = text(345, 155) + text(0, 100)
+    const size = Number.parseInt(text(124, 12), 8)
+    const kind = text(156, 1)
     const target = path.join(into, name)
     if (kind === "5") mkdirSync(target, { recursive: true })
     else if (kind === "0" || kind === "") {

@@ -21,12 +21,14 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
         fonts.add((page.commonObjs.get(item.fontName) as { name: string }).name.replace(/^[A-Z]{6}\+/, ""))
         const [a = 0, b = 0, c = 0, d = 0, x = 0, y = 0] = item.transform as number[]
         const size = Math.hypot(c, d)
-        const [along, up] = [item.width / (Math.hypot(a, b) || 1), [DEEP.test(item.str) ? -0.5 : -0.1, 0.84]]
+        const along = item.width / (Math.hypot(a, b) || 1)
+        const up = [DEEP.test(item.str) ? -0.5 : -0.1, 0.84]
         // Dots and brackets are drawn in one half of their square; the other half may be left out.
         const half = (mark: RegExp): number => (mark.test(item.str) ? size * 0.45 : 0)
         const ends = item.str === "·" ? [along / 4, (along * 3) / 4] : [half(/^（/), along - half(/）$/)]
         const corners = ends.flatMap((w) => up.map((h) => [x + w * a + h * c, y + w * b + h * d] as const))
-        const [xs, ys] = [corners.map(([at]) => at), corners.map(([, at]) => height - at)]
+        const xs = corners.map(([at]) => at)
+        const ys = corners.map(([, at]) => height - at)
         const box = { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
         return [{ text: item.str, size, ...box }]
       })

@@ -46,7 +46,8 @@ export default async function RoomsPage({
   const rooms = shown.flatMap((venue) => venue.rooms)
   const room = rooms.find((one) => one.id === query.room) ?? rooms[0]
   const days = boardDays(query.view, day, settings, locale as Locale)
-  const [first, last] = [days[0], days.at(-1)]
+  const first = days[0]
+  const last = days.at(-1)
   const wanted = query.view === "room" ? (room ? [room.id] : []) : rooms.map((one) => one.id)
   const entries = await roomsWeek(actor, first?.from ?? 0, last?.to ?? 0, wanted)
   const span =

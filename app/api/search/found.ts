@@ -84,7 +84,9 @@ export async function foundLinks(
     return (await searchFor(actor, eventId, name))
       .filter((hit) => hit.kind === "person")
       .map(({ id, name: text, group, unit }) => ({
-        ...{ key: id, text: desk("record.title", { name: text, what: desk(`whats.${what}`) }), aside: group || unit },
+        key: id,
+        text: desk("record.title", { name: text, what: desk(`whats.${what}`) }),
+        aside: group || unit,
         href: `${base}/change?${new URLSearchParams({ what, who: id })}`,
       }))
   }

@@ -26,7 +26,10 @@ export function Answering({ words, link, part, days, receipt, now, chosen }: Pro
     meetings: entries
       .filter((entry) => !entry.cancelled)
       .map(({ meetingId, title, startsAt, endsAt }) => ({
-        ...{ meetingId, title, startsAt: new Date(startsAt), endsAt: new Date(endsAt) },
+        meetingId,
+        title,
+        startsAt: new Date(startsAt),
+        endsAt: new Date(endsAt),
       })),
   }))
   const choices = leaveChoices(held, zone, now)

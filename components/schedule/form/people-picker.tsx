@@ -32,7 +32,8 @@ export function PeoplePicker({
   brought: readonly ScopeItem[]
   onBrought: (next: ScopeItem[]) => void
 }) {
-  const [t, words] = [useTranslations("schedule"), useTranslations("meetings")]
+  const t = useTranslations("schedule")
+  const words = useTranslations("meetings")
   const [query, setQuery] = useState("")
   const chosen = new Set(picked.map((one) => one.participationId))
   const byId = new Map(people.map((person) => [person.id, person]))

@@ -12,7 +12,8 @@ import { useHand } from "./use-held"
 
 /** Distance from the pointer that is certainly outside a row of the board. */
 const ROW = 46
-const [WIDTH, SHOWN] = [344, 4]
+const WIDTH = 344
+const SHOWN = 4
 
 /**
  * The card beside the pointer (or in the corner when using keys): new place, whether it fits and why, and what the move

@@ -78,7 +78,8 @@ export function HandGhost({
   if (!held || !spot) return null
   const bad = findings.some(blocksPublishing)
   const room = spot.roomId === null ? undefined : scene.words.prepared.rooms.get(spot.roomId)
-  const [before, after] = [(room?.setUpMinutes ?? 0) * scale, (room?.clearAwayMinutes ?? 0) * scale]
+  const before = (room?.setUpMinutes ?? 0) * scale
+  const after = (room?.clearAwayMinutes ?? 0) * scale
   return (
     <div
       ref={ghost}

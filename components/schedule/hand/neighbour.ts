@@ -14,7 +14,8 @@ export function neighbour(root: HTMLElement, from: HTMLElement, key: string): HT
     if (element === from || (rowOf(element) === row) !== sideways) continue
     const there = element.getBoundingClientRect()
     if (there.width === 0) continue
-    const [across, down] = [there.left - here.left, there.top - here.top]
+    const across = there.left - here.left
+    const down = there.top - here.top
     const ahead = sideways ? across || down : down
     if (back ? ahead >= 0 : ahead <= 0) continue
     const far = sideways ? Math.abs(across) + Math.abs(down) / 10 : Math.abs(down) * 1000 + Math.abs(across)

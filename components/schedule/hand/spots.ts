@@ -10,7 +10,8 @@ type Timed = MeetingPlace & { from: number; to: number }
 /** The minimum length is one step of the keyboard. */
 export const SHORTEST = 5
 /** The step of the arrow keys, and with Shift. */
-const [STEP, LONG_STEP] = [5, 15]
+const STEP = 5
+const LONG_STEP = 15
 
 export const isTimed = (spot: MeetingPlace): spot is Timed => spot.from !== null && spot.to !== null
 

@@ -24,7 +24,8 @@ const LETTERS: Readonly<Record<string, string>> = {
 }
 
 const isNeighbour = (from: string, to: string): boolean => {
-  const [one, other] = [KEYS.get(from), KEYS.get(to)]
+  const one = KEYS.get(from)
+  const other = KEYS.get(to)
   return !!one && !!other && from !== to && Math.abs(one.row - other.row) <= 1 && Math.abs(one.x - other.x) <= 1
 }
 const stepOf = (from: string, to: string): number => (to.codePointAt(0) ?? 0) - (from.codePointAt(0) ?? 0)
@@ -69,7 +70,8 @@ export function worthOf(password: string, own: readonly string[]): number {
       if (cost < least && isKnown(signs.slice(start, end), own)) least = cost
     }
     for (let length = 1; length <= end / 2; length++) {
-      const [before, again] = [signs.slice(end - 2 * length, end - length), signs.slice(end - length, end)]
+      const before = signs.slice(end - 2 * length, end - length)
+      const again = signs.slice(end - length, end)
       if (before.join("") === again.join("")) least = Math.min(least, worth[end - length] ?? least)
     }
     worth.push(least)

@@ -41,7 +41,8 @@ export const setOfficers = (actor: Actor, ask: Officers): Promise<Outcome<null, 
       if (roleOf(user) === user.role) continue
       await giveRole(tx, user, roleOf(user))
       const subject = { kind: "account", id: user.id, title: user.loginName }
-      const [before, after] = [{ role: user.role }, { role: roleOf(user) }]
+      const before = { role: user.role }
+      const after = { role: roleOf(user) }
       await writeAudit(tx, actor, { action: "account.officers", subject, before, after })
     }
     return accept(null)

@@ -76,13 +76,21 @@ export function compile(problem: Problem): Compiled {
     }
   }
   return {
-    ...{ problem, real, meetings: count, rooms: rooms.length, grains: grains.length, row, longest, duration },
+    problem,
+    real,
+    meetings: count,
+    rooms: rooms.length,
+    grains: grains.length,
+    row,
+    longest,
+    duration,
     ...placesOf(problem),
     day: Int32Array.from(grains, ({ day }) => day),
     dayFrom: Int32Array.from(grains, ({ day }) => days[day]?.from ?? 0),
     dayTo: Int32Array.from(grains, ({ day }) => days[day]?.to ?? 0),
     ...shared,
-    ...{ before, after },
+    before,
+    after,
     related,
     orders: meetings.map((_, index) =>
       (real?.order ?? []).filter(({ before, after }) => before === index || after === index),

@@ -47,11 +47,16 @@ export function withoutRoom(
     plan: lost,
     wishes: {
       movable: [...new Set([...hit, ...freeToMove(plan)])].filter((id) => !begun(id)),
-      ...{ days: [...new Set(days)], dayFrom: hours.from, dayTo: hours.to },
-      ...{ rooms: plan.rooms.map((room) => room.id), keepOrder: true, keepMeals: true },
+      days: [...new Set(days)],
+      dayFrom: hours.from,
+      dayTo: hours.to,
+      rooms: plan.rooms.map((room) => room.id),
+      keepOrder: true,
+      keepMeals: true,
     },
     allowed: new Set(findConflicts(plan, undefined, false).map((one) => one.id)),
-    ...{ notBefore: now, prefer },
+    notBefore: now,
+    prefer,
   })
   if (!found.ok) {
     const { nowhere } = found
@@ -64,7 +69,8 @@ export function withoutRoom(
   const told = ({ meetingId, revision, roomId, from, to }: ProposedMove): Rearranged => {
     const old = byId.get(meetingId)
     return {
-      ...{ meetingId, revision },
+      meetingId,
+      revision,
       from: { start: old?.from ?? 0, end: old?.to ?? 0, roomId: old?.roomId ?? null },
       to: { start: from, end: to, roomId },
       why: (reasons.get(meetingId) ?? []).map((reason) => whySentence(reason, meetingId, prepared)),

@@ -28,7 +28,9 @@ const STEP = 200
  */
 export async function verifyAudit(anchor?: string): Promise<Verified> {
   let [previous, through, number]: [Uint8Array, bigint, number] = [new Uint8Array(), -(2n ** 62n), 0]
-  let [entries, removed, faults] = [0, 0, 0]
+  let entries = 0
+  let removed = 0
+  let faults = 0
   let unbroken = true
   let first: Verified["first"] = null
   let anchored: SealHead | null = null

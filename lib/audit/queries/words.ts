@@ -87,7 +87,8 @@ export function auditWords(locale: Locale) {
       const whole = at("audit.actions", action.replaceAll(".", "_"))
       if (whole) return whole
       const [noun = "", verb = ""] = action.split(".")
-      const [n, v] = [at("audit.nouns", noun), at("audit.verbs", verb)]
+      const n = at("audit.nouns", noun)
+      const v = at("audit.verbs", verb)
       return n && v ? t("nounVerb", { noun: n, verb: v }) : (n ?? action)
     },
     noun: (noun: string): string => at("audit.nouns", noun) ?? noun,

@@ -33,7 +33,8 @@ function flatten(value: unknown, path: string, into: Map<string, string>): void 
 
 /** The fields that differ between the two sides of an entry, as text. */
 export function differences(before: unknown, after: unknown): Difference[] {
-  const [old, now] = [new Map<string, string>(), new Map<string, string>()]
+  const old = new Map<string, string>()
+  const now = new Map<string, string>()
   if (before !== null && before !== undefined) flatten(before, "", old)
   if (after !== null && after !== undefined) flatten(after, "", now)
   const fields = [...new Set([...old.keys(), ...now.keys()])]

@@ -53,16 +53,17 @@ export async function appointmentsFor(actor: Actor, from: number, to: number): P
     const seen = maySeeAppointment(actor, row)
     return [
       {
-        ...{
-          id: row.id,
-          personId: row.subjectId,
-          personName,
-          title: seen ? row.title : "",
-          note: seen ? row.note : "",
-        },
+        id: row.id,
+        personId: row.subjectId,
+        personName,
+        title: seen ? row.title : "",
+        note: seen ? row.note : "",
         venueName: seen ? (places.get(row.venueId ?? "") ?? "") : "",
-        ...{ from: toMinutes(row.from), to: toMinutes(row.to), tentative: row.tentative },
-        ...{ confidential: row.confidential, createdByName: row.createdByName },
+        from: toMinutes(row.from),
+        to: toMinutes(row.to),
+        tentative: row.tentative,
+        confidential: row.confidential,
+        createdByName: row.createdByName,
       },
     ]
   })
@@ -93,8 +94,14 @@ export async function closuresFor(actor: Actor, from: number, to: number): Promi
   ])
   const keepers = new Map(rooms.map((room) => [room.id, room.keeperId]))
   return rows.map((row) => ({
-    ...{ id: row.id, roomId: row.subjectId, title: row.title, note: row.note, createdByName: row.createdByName },
-    ...{ from: toMinutes(row.from), to: toMinutes(row.to), contested: !row.exclusive },
+    id: row.id,
+    roomId: row.subjectId,
+    title: row.title,
+    note: row.note,
+    createdByName: row.createdByName,
+    from: toMinutes(row.from),
+    to: toMinutes(row.to),
+    contested: !row.exclusive,
     mayRemove: mayCloseRoom(actor, editor, keepers.get(row.subjectId) ?? null),
   }))
 }

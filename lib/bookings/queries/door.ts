@@ -58,7 +58,8 @@ export async function doorView(roomId: string, at: Date): Promise<DoorView | nul
       bookingId: entry.booking?.id ?? null,
       kind: entry.kind,
       title: titleOf(entry),
-      ...{ from: entry.from, to: entry.to },
+      from: entry.from,
+      to: entry.to,
       contact: entry.booking && !entry.booking.confidential ? entry.booking.bookedByName : "",
       arrived: entry.booking?.arrived ?? false,
       waiting: entry.booking?.status === "REQUESTED",
@@ -68,7 +69,12 @@ export async function doorView(roomId: string, at: Date): Promise<DoorView | nul
   const following = entries.filter(({ entry }) => entry.from > now)
   const [first] = following
   return {
-    ...{ roomId, room: room.title, zone, now, current, next: following.map(({ shown }) => shown) },
+    roomId,
+    room: room.title,
+    zone,
+    now,
+    current,
+    next: following.map(({ shown }) => shown),
     freeUntil: current || !first ? null : first.entry.from - first.entry.setUpMinutes,
     freeAfterMinutes: room.freeAfterMinutes,
   }

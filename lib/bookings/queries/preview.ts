@@ -62,7 +62,9 @@ async function busyPeople(actor: Actor, ask: PreviewSeries, within: Interval, ow
   return holds
     .filter((hold) => !own.includes(hold.causeId))
     .map(({ subjectId, from, to, title, causeId }) => ({
-      ...{ from, to, name: names.get(subjectId) ?? "" },
+      from,
+      to,
+      name: names.get(subjectId) ?? "",
       title: secret.has(causeId) ? WITHHELD : title,
     }))
 }
@@ -102,7 +104,10 @@ export async function previewSeries(
       const by = clash?.by
       const hidden = by?.confidential === true && by.createdById !== actorId(actor)
       return {
-        ...{ recurrenceId, from, to, roomId: room.id },
+        recurrenceId,
+        from,
+        to,
+        roomId: room.id,
         clash: clash && {
           code: clash.code,
           by: by ? (hidden ? WITHHELD : by.title) : "",

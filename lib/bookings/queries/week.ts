@@ -28,20 +28,37 @@ function entryOf(
   const bare = { setUpMinutes: 0, clearAwayMinutes: 0 }
   if (hold.cause === "CLOSURE")
     return {
-      ...{ kind: "CLOSURE", id: hold.causeId, ...common, ...bare, title: hold.title, from: hold.from, to: hold.to },
-      ...{ eventId: null, booking: null },
+      kind: "CLOSURE",
+      id: hold.causeId,
+      ...common,
+      ...bare,
+      title: hold.title,
+      from: hold.from,
+      to: hold.to,
+      eventId: null,
+      booking: null,
     }
   const { setUpMinutes, clearAwayMinutes } = room
   const slot = { from: hold.from + setUpMinutes, to: hold.to - clearAwayMinutes, setUpMinutes, clearAwayMinutes }
   if (hold.cause === "BOOKING")
     return {
-      ...{ kind: "BOOKING", id: hold.causeId, ...common, ...slot, title: booking?.title ?? "" },
-      ...{ eventId: null, booking: booking ?? null },
+      kind: "BOOKING",
+      id: hold.causeId,
+      ...common,
+      ...slot,
+      title: booking?.title ?? "",
+      eventId: null,
+      booking: booking ?? null,
     }
   const seen = hold.eventId !== null && readable.has(hold.eventId)
   return {
-    ...{ kind: "MEETING", id: seen ? hold.causeId : hold.id, ...common, ...slot, title: seen ? hold.title : "" },
-    ...{ eventId: seen ? hold.eventId : null, booking: null },
+    kind: "MEETING",
+    id: seen ? hold.causeId : hold.id,
+    ...common,
+    ...slot,
+    title: seen ? hold.title : "",
+    eventId: seen ? hold.eventId : null,
+    booking: null,
   }
 }
 

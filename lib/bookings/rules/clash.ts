@@ -35,7 +35,8 @@ export function byRoom(holds: readonly Standing[]): Map<string, Standing[]> {
 export function holderIn(world: SeriesWorld, room: RoomFacts, slot: Interval): Standing | null {
   const holds = world.standing.get(room.id) ?? []
   const { from, to } = holdWithMargins(room, slot)
-  let [low, high] = [0, holds.length]
+  let low = 0
+  let high = holds.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((holds[middle] as Standing).to <= from) low = middle + 1

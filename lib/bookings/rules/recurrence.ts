@@ -80,7 +80,8 @@ export function expandRule(
     return refuse({ code: "too_many_occurrences", count: found.walls.length, most: MAX_OCCURRENCES })
   if (found.walls.length === 0) return refuse({ code: "rule_never", rule })
   const occurrences = found.walls.flatMap((recurrenceId): RuleOccurrence[] => {
-    const [start, end] = [atWall(recurrenceId, zone), atWall(wallPlus(recurrenceId, minutes), zone)]
+    const start = atWall(recurrenceId, zone)
+    const end = atWall(wallPlus(recurrenceId, minutes), zone)
     if (!start || !end) return []
     return [{ recurrenceId, from: start.at, to: Math.max(end.at, start.at + 1), gap: start.gap }]
   })

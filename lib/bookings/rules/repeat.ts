@@ -62,7 +62,9 @@ export function repeatOfRule(rule: string): Repeat | null {
   )
   const known = ["FREQ", "INTERVAL", "BYDAY", "BYMONTHDAY", "COUNT", "UNTIL"]
   if ([...parts.keys()].some((name) => !known.includes(name))) return null
-  const [freq, byDay, byMonthDay] = [parts.get("FREQ"), parts.get("BYDAY"), parts.get("BYMONTHDAY")]
+  const freq = parts.get("FREQ")
+  const byDay = parts.get("BYDAY")
+  const byMonthDay = parts.get("BYMONTHDAY")
   const until = /^(\d{4})(\d\d)(\d\d)/.exec(parts.get("UNTIL") ?? "")
   const end: Repeat["end"] = until
     ? { by: "day", day: until.slice(1).join("-") }

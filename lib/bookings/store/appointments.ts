@@ -35,16 +35,21 @@ export const createAppointment = (
     await tx.occupancy.createMany({
       data: [
         {
-          ...{
-            id,
-            causeId: id,
-            cause: "APPOINTMENT",
-            subjectKind: "PERSON",
-            subjectId: ask.personId,
-            exclusive: false,
-          },
-          ...{ from: fromMinutes(from), to: fromMinutes(to), title, note, venueId, tentative, confidential },
-          ...{ createdById: actorId(actor), createdByName: actor.name },
+          id,
+          causeId: id,
+          cause: "APPOINTMENT",
+          subjectKind: "PERSON",
+          subjectId: ask.personId,
+          exclusive: false,
+          from: fromMinutes(from),
+          to: fromMinutes(to),
+          title,
+          note,
+          venueId,
+          tentative,
+          confidential,
+          createdById: actorId(actor),
+          createdByName: actor.name,
         },
       ],
     })

@@ -65,7 +65,12 @@ async function endNow(tx: Tx, row: BookingRow, room: RoomFacts, minute: number):
   await dropClaims(tx, [row.id])
   await writeClaims(tx, row, [
     {
-      ...{ bookingId: row.id, room, title, confidential, from: slotOfRow(row).from, to: minute },
+      bookingId: row.id,
+      room,
+      title,
+      confidential,
+      from: slotOfRow(row).from,
+      to: minute,
       tentative: row.status === "REQUESTED",
       contested: held?.exclusive === false,
       requiredIds: requiredOf(row.people),

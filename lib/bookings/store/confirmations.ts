@@ -63,8 +63,12 @@ export const askForRoom = (
     if (stands) return accept(null)
     const data = {
       ...exactly(meeting),
-      ...{ status: "REQUESTED" as const, askedByName: actor.name, note: "" },
-      ...{ decidedById: null, decidedByName: "", decidedAt: null },
+      status: "REQUESTED" as const,
+      askedByName: actor.name,
+      note: "",
+      decidedById: null,
+      decidedByName: "",
+      decidedAt: null,
     }
     const { id, title, eventId } = meeting
     await tx.roomConfirmation.upsert({ where: { meetingId: id }, create: { meetingId: id, ...data }, update: data })

@@ -20,9 +20,14 @@ export type Claim = {
 }
 
 const commonOf = ({ bookedById, bookedByName }: Owner, claim: Claim) => ({
-  ...{ cause: "BOOKING", causeId: claim.bookingId, title: claim.title, venueId: claim.room.venueId },
-  ...{ confidential: claim.confidential, tentative: claim.tentative },
-  ...{ createdById: bookedById, createdByName: bookedByName },
+  cause: "BOOKING",
+  causeId: claim.bookingId,
+  title: claim.title,
+  venueId: claim.room.venueId,
+  confidential: claim.confidential,
+  tentative: claim.tentative,
+  createdById: bookedById,
+  createdByName: bookedByName,
 })
 
 /** The rows of the ledger for a booking: one for the room, including set-up and clear-away, one per required person. */

@@ -28,7 +28,8 @@ async function mailsTo(
   if (reachable.length === 0) return []
   const { zone, name: office } = await officeSettingsOf(tx)
   const wording = perLanguage((locale) => wordsFor(locale, "bookings"))
-  const [from, until] = [fromMinutes(told.from), fromMinutes(told.to)]
+  const from = fromMinutes(told.from)
+  const until = fromMinutes(told.to)
   return reachable.map(({ name, email, language }) => {
     const t = wording(language)
     const when = `${dayLabel(from, zone, language)} ${spanLabel(from, until, zone, language)}`

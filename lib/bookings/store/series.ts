@@ -88,7 +88,11 @@ export async function writeSeries(
     { room, title, confidential, occurrences, choices },
     (slot, other) =>
       checkBookable(slot, {
-        ...{ room: other, zone, ownDays, bookAhead, now: minute },
+        room: other,
+        zone,
+        ownDays,
+        bookAhead,
+        now: minute,
         chief: mayDecide(actor, other.keeperId),
       }),
     (by, other) => takenBy(actor, by, null, other, zone),
@@ -105,8 +109,13 @@ export async function writeSeries(
   await tx.booking.createMany({
     data: rows.map((row) => ({
       ...columnsOf(ask, row),
-      ...{ id: row.id, roomId: row.room.id, seriesId: id, recurrenceId: row.recurrenceId, status: row.status },
-      ...{ ...owner, createdAt: now },
+      id: row.id,
+      roomId: row.room.id,
+      seriesId: id,
+      recurrenceId: row.recurrenceId,
+      status: row.status,
+      ...owner,
+      createdAt: now,
     })),
   })
   await tx.bookingPerson.createMany({
@@ -117,7 +126,14 @@ export async function writeSeries(
     tx,
     owner,
     rows.map(({ id: bookingId, room: place, from, to, contested, status }) => ({
-      ...{ bookingId, room: place, from, to, contested, title, confidential, requiredIds },
+      bookingId,
+      room: place,
+      from,
+      to,
+      contested,
+      title,
+      confidential,
+      requiredIds,
       tentative: status === "REQUESTED",
     })),
   )

@@ -67,7 +67,8 @@ async function judge(tx: Tx, actor: Actor, ask: UpdateBooking, now: Date): Promi
   const known = row.people.map((person) => person.personId)
   const people = await checkPeople(tx, actor, ask.people, known)
   if (!people.ok) return people
-  const [before, minute] = [slotOfRow(row), toMinutes(now)]
+  const before = slotOfRow(row)
+  const minute = toMinutes(now)
   if (before.to <= minute) return refuse({ code: "booking_over" })
   const chief = mayDecide(actor, to.keeperId)
   const rebooked = to.id !== row.roomId || slot.from !== before.from || slot.to !== before.to

@@ -83,7 +83,8 @@ async function stateOf({ id, draftRevision }: EventHead): Promise<string> {
 
 /** Computed once per state of an event, not for every page that shows a number. */
 async function findOnce(event: EventHead): Promise<Found> {
-  const [state, now] = [await stateOf(event), clock.now().getTime()]
+  const state = await stateOf(event)
+  const now = clock.now().getTime()
   const before = kept.get(event.id)
   if (before?.state === state && now - before.at < FRESH) return before.found
   const found = findIn(event)

@@ -130,17 +130,25 @@ export function programmePlan(file: string, bytes: Uint8Array, given: Given): Pr
   const { participants, scopes } = peopleOf(meetings, given.roster)
   const plans = meetings.map(
     (meeting, position): MeetingPlan => ({
-      ...{
-        id: meeting.id,
-        eventId: "",
-        parentId: null,
-        code: meeting.code,
-        title: meeting.title,
-        kind: kindFromWords(meeting.kind, given.kindNames),
-      },
-      ...{ from: meeting.from, to: meeting.to, roomId: ids.get(meeting.room) ?? null, layout: "", position },
-      ...{ scopes: scopes.get(meeting.id) ?? [], scopeText: "", chairText: "", note: meeting.note, dress: "" },
-      ...{ cancelled: meeting.cancelled, revision: 0, agenda: [] },
+      id: meeting.id,
+      eventId: "",
+      parentId: null,
+      code: meeting.code,
+      title: meeting.title,
+      kind: kindFromWords(meeting.kind, given.kindNames),
+      from: meeting.from,
+      to: meeting.to,
+      roomId: ids.get(meeting.room) ?? null,
+      layout: "",
+      position,
+      scopes: scopes.get(meeting.id) ?? [],
+      scopeText: "",
+      chairText: "",
+      note: meeting.note,
+      dress: "",
+      cancelled: meeting.cancelled,
+      revision: 0,
+      agenda: [],
     }),
   )
   const zone = given.zone ?? programme.zone ?? DEFAULT_ZONE

@@ -28,7 +28,12 @@ export function readAs(meeting: MeetingPlan, { plan, rooms, roster }: Prepared, 
     participationId === null ? ref : (roster.people[roster.numberOf.get(participationId) ?? -1]?.name ?? ""),
   )
   return {
-    ...{ line, title, from: at(from), to: at(to), room: room ? roomTitle(room) : "", cancelled },
+    line,
+    title,
+    from: at(from),
+    to: at(to),
+    room: room ? roomTitle(room) : "",
+    cancelled,
     people: [...new Set(people.filter((name) => name !== ""))],
   }
 }
@@ -39,7 +44,8 @@ export function readAsText(meeting: MeetingPlan, prepared: Prepared, locale: Loc
   const { zone } = prepared.plan
   const { from, to } = meeting
   if (from === null || to === null) return [room, listed(people, locale)].filter((part) => part !== "").join("  ")
-  const [start, end] = [fromMinutes(from), fromMinutes(to)]
+  const start = fromMinutes(from)
+  const end = fromMinutes(to)
   const time = `${dayOf(start, zone)} ${weekdayLabel(start, zone, locale)} ${spanLabel(start, end, zone, locale)}`
   return [time, room, listed(people, locale)].filter((part) => part !== "").join("  ")
 }

@@ -74,9 +74,11 @@ const YEAR = 366 * DAY
 
 /** The days asked for, in minutes. One day alone begins or ends a year. */
 function windowOf({ from, to }: ReadPlanAsk, zone: string): Window | null {
-  const [first, last] = [from && instantOf(from, "00:00", zone), to && instantOf(to, "24:00", zone)]
+  const first = from && instantOf(from, "00:00", zone)
+  const last = to && instantOf(to, "24:00", zone)
   if (!first && !last) return null
-  const [start, end] = [first ? toMinutes(first) : null, last ? toMinutes(last) : null]
+  const start = first ? toMinutes(first) : null
+  const end = last ? toMinutes(last) : null
   return { from: start ?? (end ?? 0) - YEAR, to: end ?? (start ?? 0) + YEAR }
 }
 
@@ -126,7 +128,8 @@ export async function readPlan(asked: ReadPlanAsk): Promise<ReadPlan> {
   const { file, rooms: roomsFile, roster: rosterFile, zone: askedZone, kindNames, year, minutes } = asked
   const asides = noAsides()
   const listed = rosterFile === null ? null : await readRoster(rosterFile, asides)
-  const [roster, away] = [listed?.people ?? null, listed?.away ?? new Set<string>()]
+  const roster = listed?.people ?? null
+  const away = listed?.away ?? new Set<string>()
   const given = roomsFile === null ? null : await readRooms(roomsFile, asides)
   const lists = { rooms: given !== null, roster: roster !== null }
   const bytes = bytesOf(file)

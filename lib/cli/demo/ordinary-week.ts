@@ -43,7 +43,8 @@ export async function ordinaryWeek(users: ReadonlyMap<Role, UserActor>, eventId:
   const organiser = must("organiser", users.get("ORGANISER"))
   const clerk = must("clerk", users.get("CLERK"))
   const own = await ownRoom(organiser.id)
-  const [ninth, hall] = [await roomId("第九会议室"), await roomId("大礼堂")]
+  const ninth = await roomId("第九会议室")
+  const hall = await roomId("大礼堂")
   const name = "云溪县人大常委会办公室"
   must("office", await updateOfficeSettings(admin, officeSettings.parse({ name })))
 

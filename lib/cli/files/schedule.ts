@@ -38,13 +38,23 @@ const SAID: readonly ScheduleProblemCode[] = [
 const MATTERS = /会场|会议室|地点|场地|人员|参加|出席|列席|与会|领导|room|place|location|attendee|participant/i
 
 const told = ({ code, data = {}, row, cell }: ScheduleProblem): LeftOut => ({
-  ...{ namespace: "import", key: `problems.${code}`, values: data, line: row },
+  namespace: "import",
+  key: `problems.${code}`,
+  values: data,
+  line: row,
   ...(cell ? { cell } : {}),
 })
 
 const contextOf = (file: string, zone: Zone, year: number | null = null): Omit<ScheduleContext, "rooms"> => ({
-  ...{ zone, startsOn: null, endsOn: null, year, today: dayOf(clock.now(), zone), fileName: basename(file) },
-  ...{ roster: { groups: [], participants: [] }, knownCodes: [], kindNames: {} },
+  zone,
+  startsOn: null,
+  endsOn: null,
+  year,
+  today: dayOf(clock.now(), zone),
+  fileName: basename(file),
+  roster: { groups: [], participants: [] },
+  knownCodes: [],
+  kindNames: {},
 })
 
 /**

@@ -77,7 +77,11 @@ export function optionsOf(argv: string[]): Options {
   } catch {
     throw new InputError("zone", { zone })
   }
-  const [day, from, to, meeting, between] = [said("day"), said("from"), said("to"), said("meeting"), said("within")]
+  const day = said("day")
+  const from = said("from")
+  const to = said("to")
+  const meeting = said("meeting")
+  const between = said("within")
   const minutes = whole("minutes", said("minutes"), LONGEST)
   if ((between !== undefined || from !== undefined || to !== undefined || !meeting) && !day)
     throw new InputError("option", { problem: "--day" })

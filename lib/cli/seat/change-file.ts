@@ -72,12 +72,26 @@ function addNewcomer(roster: Participant[], who: z.output<typeof newcomer>): str
   const fellow = roster.find((one) => group !== "" && [one.groupName, one.groupShortName].includes(group))
   const id = `p${roster.length + 1}`
   roster.push({
-    ...{ id, personId: id, name: called, sex: null, ethnicity: "", unit, post, category, duty, rank },
+    id,
+    personId: id,
+    name: called,
+    sex: null,
+    ethnicity: "",
+    unit,
+    post,
+    category,
+    duty,
+    rank,
     groupId: fellow?.groupId ?? (group === "" ? null : group),
     groupName: fellow?.groupName ?? group,
     groupShortName: fellow?.groupShortName ?? (group === "" ? "" : shortNameOf(group, groupKindOf(category))),
     groupPosition: fellow?.groupPosition ?? roster.length,
-    ...{ presidiumDuty: "", executiveGroup: "", listNumber: 0, wheelchair: false, nearExit: false, companions: 0 },
+    presidiumDuty: "",
+    executiveGroup: "",
+    listNumber: 0,
+    wheelchair: false,
+    nearExit: false,
+    companions: 0,
   })
   return id
 }

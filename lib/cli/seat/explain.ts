@@ -46,7 +46,9 @@ function impossible(input: SeatHallInput, locale: Locale): (Explained & { constr
       ? t("andMorePeople", { names: words.slice(0, SHOWN).join(comma), count: words.length })
       : words.join(comma)
   const fact = t(`facts.${found.fact.code}`, {
-    ...{ people: 0, seats: 0, steps: 0 },
+    people: 0,
+    seats: 0,
+    steps: 0,
     ...figures,
     names: named || "none",
   })

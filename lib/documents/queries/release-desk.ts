@@ -67,7 +67,8 @@ export async function releaseDesk(
     return versions.includes(state.number) ? versionSeats(eventId, meetingId, state.number) : null
   }
   const frozenOf = (head: ReleaseHead | null) => head && frozenRelease(db(), eventId, meetingId, head.number)
-  const [opened, settled] = [await frozenOf(open), await frozenOf(approved)]
+  const opened = await frozenOf(open)
+  const settled = await frozenOf(approved)
   const frozen = opened ?? settled
   const later = frozen ? seatDifferences(frozen, now.snapshot).length : 0
   // Shows the open release, else the approved one if it is up to date, else the current seats.

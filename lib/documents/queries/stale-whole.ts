@@ -32,7 +32,8 @@ export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleW
     if (!number || !newest || number === newest.number) return null
     return publishedPlan(tx, eventId, number)
   }
-  const [schedule, slips] = [await before("schedule"), await before("slips")]
+  const schedule = await before("schedule")
+  const slips = await before("slips")
   if (!newest || (!schedule && !slips)) return { schedule: false, slips: new Set() }
   const now = await storedPlan(tx, newest)
   return {

@@ -112,7 +112,8 @@ async function publishedMeetings(events: readonly { id: string }[], { startsAt, 
     const held = plan.meetings.filter((meeting) => !meeting.cancelled)
     const own = held.flatMap((meeting): Own[] => {
       if (!meeting.startsAt || !meeting.endsAt || MEALS.some((kind) => kind === meeting.kind)) return []
-      const [from, to] = [new Date(meeting.startsAt), new Date(meeting.endsAt)]
+      const from = new Date(meeting.startsAt)
+      const to = new Date(meeting.endsAt)
       if (from >= startsAt.lt || to <= endsAt.gt) return []
       const { id, parentId, title, roomId, scopeText: people, chairText: chair, note } = meeting
       const times = { from: toMinutes(from), to: toMinutes(to) }

@@ -57,7 +57,8 @@ export function nameLines(name: string, face: Face = "sans"): NameLines[] {
     }
     let found: NameLines | null = null
     for (let to = from + 1; to <= parts.length - lines + 1; to++) {
-      const [first, rest] = [joined(from, to), best(to, lines - 1)]
+      const first = joined(from, to)
+      const rest = best(to, lines - 1)
       const width = Math.max(ems(first, face), rest.width)
       if (!found || width < found.width) found = { lines: [first, ...rest.lines], width }
     }

@@ -41,7 +41,11 @@ export const linksDocument = (
   { t, now, locale, author, event }: LinksPaper,
 ): LinksDocument => ({
   head: {
-    ...{ lang: languageOf(locale), title, subtitle: "", author, draft: "" },
+    lang: languageOf(locale),
+    title,
+    subtitle: "",
+    author,
+    draft: "",
     stamp: t("printed", { time: momentLabel(now, event.zone, locale) }),
     page: t("page", { page: "{page}", pages: "{pages}" }),
   },

@@ -49,7 +49,8 @@ export function indexDocument(
     const seat = seats.get(person.id)
     if (!seat) continue
     if (groups.at(-1)?.title !== title) groups.push({ title, entries: [] })
-    const [place, way] = [seatWords(paper, seat), ways.get(seat.seatId) ?? ""]
+    const place = seatWords(paper, seat)
+    const way = ways.get(seat.seatId) ?? ""
     const addition = (names.get(person.id) ?? "").slice(person.name.length)
     const room = layout.width * POINTS_PER_MM - (ems(way) + 1) * layout.small
     groups.at(-1)?.entries.push({
@@ -89,7 +90,8 @@ function besideSeat(name: string, seat: string, { width, size }: IndexLayout): {
 function fitNote(note: string, width: number, usual: number): { note: string; noteSize: number } {
   const noteSize = Math.floor(Math.min(usual, width / ems(note)) * 10) / 10
   if (noteSize >= SMALLEST_NOTE) return { note, noteSize }
-  const [characters, room] = [[...note], width / SMALLEST_NOTE - 1]
+  const characters = [...note]
+  const room = width / SMALLEST_NOTE - 1
   while (characters.length > 1 && ems(characters.join("")) > room) characters.pop()
   return { note: `${characters.join("")}…`, noteSize: SMALLEST_NOTE }
 }

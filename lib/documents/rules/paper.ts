@@ -59,7 +59,8 @@ export const meetingOf = (paper: Paper, meetingId: string): SnapshotMeeting | nu
 /** "1月13日 周三 08:30–10:30", or the text for "no time yet". */
 export function timeWords({ plan, locale, t }: Paper, meeting: SnapshotMeeting): string {
   if (!meeting.startsAt || !meeting.endsAt) return t("unscheduled")
-  const [from, to] = [new Date(meeting.startsAt), new Date(meeting.endsAt)]
+  const from = new Date(meeting.startsAt)
+  const to = new Date(meeting.endsAt)
   return `${dayLabel(from, plan.event.zone, locale)} ${spanLabel(from, to, plan.event.zone, locale)}`
 }
 

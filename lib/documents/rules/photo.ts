@@ -94,7 +94,8 @@ export function photoDocument(paper: Paper, meetingId: string, rows: number): Ph
   const leftApart = leftLines > LEFT.most
   const names = standing.map((line) => line.map(({ person }) => broken.get(person.id) ?? NOBODY))
   const height = ROOM.height - (leftApart ? 0 : leftLines * LEFT.line)
-  const [below, beside] = [largestSize(names, height, "below"), largestSize(names, height, "beside")]
+  const below = largestSize(names, height, "below")
+  const beside = largestSize(names, height, "beside")
   const size = Math.max(below, beside)
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("people", { count: people.length })]
   return {

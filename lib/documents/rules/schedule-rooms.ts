@@ -32,7 +32,8 @@ export function roomTables(paper: Paper, parallels: readonly Parallel[]): Schedu
       place: placeWords(paper, meeting.roomId),
     }))
     const first = meetings[0]
-    const [from, to] = [new Date(first?.startsAt ?? 0), new Date(first?.endsAt ?? 0)]
+    const from = new Date(first?.startsAt ?? 0)
+    const to = new Date(first?.endsAt ?? 0)
     const { zone } = plan.event
     const title = `${shortDay(from, zone, locale)} ${spanLabel(from, to, zone, locale)} ${heading.title}`
     const key = JSON.stringify(rows)

@@ -23,7 +23,10 @@ const SHEETS = {
 /** The signature gets more than half of what is left, the post the rest. */
 const SIGNATURE = 0.56
 const INSET = 2.4
-const [NAME_SIZE, POST_SIZE, SMALL_POST, LONG_POST] = [11.5, 8.5, 7.5, 30]
+const NAME_SIZE = 11.5
+const POST_SIZE = 8.5
+const SMALL_POST = 7.5
+const LONG_POST = 30
 
 /**
  * 签到表 of one meeting: one sheet per delegation, then one per other category (handbook §4.3). Columns in which nobody

@@ -16,7 +16,8 @@ const NAME = { width: 70, height: 6.4 }
 const TITLE = 66
 /** The sizes of the meetings in points, the height of a line and the space below a meeting in ems. */
 const SIZES = [8.5, 8, 7.5] as const
-const [LINE, GAP] = [1.16, 0.12]
+const LINE = 1.16
+const GAP = 0.12
 
 type Row = SlipsDocument["slips"][number]["rows"][number]
 

@@ -61,7 +61,13 @@ const paperOf = (
   { name: author }: UserActor,
   { now, locale }: When,
 ): Paper => ({
-  ...{ plan, version, release, now, author, locale, t: wordsFor(locale, "documents") },
+  plan,
+  version,
+  release,
+  now,
+  author,
+  locale,
+  t: wordsFor(locale, "documents"),
 })
 
 async function prepare(

@@ -19,7 +19,8 @@ export async function weeklyListFor(
   const { zone, name, ownDays } = await officeSettingsOf()
   const t = wordsFor(locale, "bookings")
   const days = weekOf(ask.day)
-  const [from, to] = [minutesOfDay(days[0] ?? "", zone).from, minutesOfDay(days[6] ?? "", zone).to]
+  const from = minutesOfDay(days[0] ?? "", zone).from
+  const to = minutesOfDay(days[6] ?? "", zone).to
   const items = await weeklyItems(actor, { from, to, sessions: ask.sessions === "1" }, t)
   const workdays = Object.fromEntries(days.map((day) => [day, workingDay(day, ownDays).works]))
   return weeklyDocument(items, { ...ask, office: name, zone, locale, now, t, workdays })

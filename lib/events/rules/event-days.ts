@@ -20,7 +20,8 @@ export function eventDays(
   for (let day = new Date(`${event.startsOn}T00:00:00Z`); day <= last && days.size < MOST_DAYS; day = addDays(day, 1))
     days.add(day.toISOString().slice(0, 10))
   return [...days].sort().flatMap((iso) => {
-    const [from, to] = [instantOf(iso, "00:00", event.zone), instantOf(iso, "24:00", event.zone)]
+    const from = instantOf(iso, "00:00", event.zone)
+    const to = instantOf(iso, "24:00", event.zone)
     return from && to ? [{ iso, from: toMinutes(from), to: toMinutes(to) }] : []
   })
 }

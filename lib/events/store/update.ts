@@ -78,7 +78,9 @@ export function updateRules(
     await tx.event.update({ where: { id: eventId }, data: { settings: { ...settings, ...rules } } })
     const told = (what: EventRules) => ({ ...what, meals: what.meals.map(mealWords) })
     await writeAudit(tx, actor, {
-      ...{ eventId, action: "event.rules", subject: { kind: "event", id: eventId, title } },
+      eventId,
+      action: "event.rules",
+      subject: { kind: "event", id: eventId, title },
       before: told({ severities, termChanges, meals }),
       after: told(rules),
     })

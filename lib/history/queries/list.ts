@@ -62,12 +62,20 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
       : []
   })
   const others: HistoryEntry[] = (changes?.changes ?? []).map(({ id, record, undoneAt, ...made }) => ({
-    ...{ kind: "change", changeId: id, subject: record.subject.name, what: record.what, ...made },
+    kind: "change",
+    changeId: id,
+    subject: record.subject.name,
+    what: record.what,
+    ...made,
     can: undoneAt ? null : "undo",
   }))
   if (arranged)
     others.push({
-      ...{ kind: "arrangement", at: arranged.at, byName: arranged.actorName, undoneByName: null, can: "undo" },
+      kind: "arrangement",
+      at: arranged.at,
+      byName: arranged.actorName,
+      undoneByName: null,
+      can: "undo",
       meetings: arranged.places.length,
     })
   const all = [...open, ...others].sort((a, b) => b.at.getTime() - a.at.getTime())

@@ -34,7 +34,12 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
       event: open(actor),
     },
     select: {
-      ...{ status: true, urgent: true, authorId: true, authorName: true, proposedAt: true, number: true },
+      status: true,
+      urgent: true,
+      authorId: true,
+      authorName: true,
+      proposedAt: true,
+      number: true,
       checkerName: true,
       checkedAt: true,
       coAuthorIds: true,

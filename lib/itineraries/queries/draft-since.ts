@@ -27,7 +27,8 @@ async function compared(event: EventHead, versionId: string): Promise<Since> {
  */
 export function draftSince(event: EventHead, version: Pick<VersionHead, "id" | "draftRevision">): Promise<Since> {
   if (event.draftRevision === version.draftRevision) return Promise.resolve(NOTHING)
-  const [key, now] = [`${version.id} ${event.draftRevision}`, clock.now().getTime()]
+  const key = `${version.id} ${event.draftRevision}`
+  const now = clock.now().getTime()
   const known = kept.get(key)
   if (known && now - known.at < FRESH) return known.since
   const since = compared(event, version.id)

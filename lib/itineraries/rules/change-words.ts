@@ -90,8 +90,10 @@ function plainParts(change: Change, t: Translator<"changes">, zone: string, loca
 
 /** Includes the day only when it changes. */
 function spans(change: Extract<Change, { code: "time_changed" }>, zone: string, locale: Locale): [string, string] {
-  const [from, to] = [new Date(change.startsAt), new Date(change.endsAt)]
-  const [oldFrom, oldTo] = [new Date(change.beforeStartsAt), new Date(change.beforeEndsAt)]
+  const from = new Date(change.startsAt)
+  const to = new Date(change.endsAt)
+  const oldFrom = new Date(change.beforeStartsAt)
+  const oldTo = new Date(change.beforeEndsAt)
   const old = spanLabel(oldFrom, oldTo, zone, locale)
   const fresh = spanLabel(from, to, zone, locale)
   if (dayOf(from, zone) === dayOf(oldFrom, zone)) return [old, fresh]

@@ -31,7 +31,16 @@ function linesOf({ meetings, rooms }: CalendarVersion): Map<string, EventLine> {
     if (startsAt === null || endsAt === null) continue
     const room = meeting.roomId === null ? undefined : known.get(meeting.roomId)
     lines.set(id, {
-      ...{ meetingId: id, title, kind, startsAt, endsAt, chairText, note, dress, cancelled, sequence: 0 },
+      meetingId: id,
+      title,
+      kind,
+      startsAt,
+      endsAt,
+      chairText,
+      note,
+      dress,
+      cancelled,
+      sequence: 0,
       room: room ? roomTitle(room) : "",
       floor: room?.floor ?? "",
       address: room?.address ?? "",

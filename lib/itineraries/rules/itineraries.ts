@@ -108,9 +108,11 @@ const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Omit<Itinerar
  * comes first.
  */
 function byTime(a: SnapshotMeeting, b: SnapshotMeeting): number {
-  const [startA, startB] = [a.startsAt ?? "", b.startsAt ?? ""]
+  const startA = a.startsAt ?? ""
+  const startB = b.startsAt ?? ""
   if (startA !== startB) return startA < startB ? -1 : 1
-  const [endA, endB] = [a.endsAt ?? "", b.endsAt ?? ""]
+  const endA = a.endsAt ?? ""
+  const endB = b.endsAt ?? ""
   if (endA !== endB) return endA > endB ? -1 : 1
   return a.id < b.id ? -1 : 1
 }

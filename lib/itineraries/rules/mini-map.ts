@@ -20,7 +20,8 @@ const viewOf = (geometry: HallGeometry, floor: string): View => views(geometry).
 function measure(geometry: HallGeometry, floor: string): View {
   const top = (area: string): number =>
     Math.min(...geometry.seats.filter((seat) => seat.area === area).map((seat) => seat.y))
-  const [first, own] = [top("0"), top(floor)]
+  const first = top("0")
+  const own = top(floor)
   const gap = Number.isFinite(first) && Number.isFinite(own) ? own - first : 0
   const lowest = geometry.seats.reduce((far, seat) => (seat.area === floor ? Math.max(far, seat.y - gap) : far), 0)
   const stageEnd = geometry.stage ? geometry.stage.y + geometry.stage.height : 0
@@ -67,7 +68,8 @@ export function seatWay(geometry: HallGeometry, seatId: string): readonly (reado
     .filter((one) => one.area === seat.area && one.rowIndex === seat.rowIndex && one.block === seat.block)
     .map(({ x }) => x)
   const walk = (aisle: number): number => Math.abs(door.x - aisle) + Math.abs(aisle - seat.x)
-  const [left, right] = [Math.min(...block) - BESIDE, Math.max(...block) + BESIDE]
+  const left = Math.min(...block) - BESIDE
+  const right = Math.max(...block) + BESIDE
   const aisle = walk(left) <= walk(right) ? left : right
   const corners = [
     [door.x, door.y],

@@ -27,7 +27,14 @@ export function outgoingOf(
     const { code, title, kind, scopeText, chairText, note, dress, cancelled, externalId = "" } = meeting
     return {
       id: externalId !== "" && (!uuidOnly || isUuid(externalId)) ? externalId : meeting.id,
-      ...{ code, title, kind: kinds[kind] ?? usualWord(kind), scopeText, chairText, note, dress, cancelled },
+      code,
+      title,
+      kind: kinds[kind] ?? usualWord(kind),
+      scopeText,
+      chairText,
+      note,
+      dress,
+      cancelled,
       parentCode: meeting.parentId === null ? "" : (codes.get(meeting.parentId) ?? ""),
       from: minutes(meeting.startsAt),
       to: minutes(meeting.endsAt),

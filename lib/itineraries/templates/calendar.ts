@@ -60,7 +60,8 @@ export const calendarOf = ({ participationId, entries, publishedAt, words, url }
     words.calendarName,
     entries.map((entry) => ({
       ...personalEntry(participationId, entry, publishedAt, words),
-      ...{ url, alarmMinutes: ALARM_MINUTES },
+      url,
+      alarmMinutes: ALARM_MINUTES,
     })),
   )
 

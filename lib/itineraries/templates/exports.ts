@@ -40,8 +40,16 @@ function calendar(plan: Outgoing, title: string, stamp: Date): string {
     from === null || to === null
       ? []
       : {
-          ...{ uid: id, sequence: 0, stamp, start: fromMinutes(from), end: fromMinutes(to), title: one.title },
-          ...{ place: one.room, text: one.note, kind: one.kind, cancelled: one.cancelled },
+          uid: id,
+          sequence: 0,
+          stamp,
+          start: fromMinutes(from),
+          end: fromMinutes(to),
+          title: one.title,
+          place: one.room,
+          text: one.note,
+          kind: one.kind,
+          cancelled: one.cancelled,
         },
   )
   return writeIcs(title, entries)
@@ -56,10 +64,8 @@ export function scheduleSheet(plan: Outgoing, { title, columns }: ExportWords): 
     rows: plan.meetings
       .filter(({ cancelled }) => !cancelled)
       .map((one) => {
-        const [start, end] = [
-          one.from === null ? null : fromMinutes(one.from),
-          one.to === null ? null : fromMinutes(one.to),
-        ]
+        const start = one.from === null ? null : fromMinutes(one.from)
+        const end = one.to === null ? null : fromMinutes(one.to)
         const endDay =
           start && end && dayOf(end, plan.zone) !== dayOf(start, plan.zone) ? `${dayOf(end, plan.zone)} ` : ""
         return [

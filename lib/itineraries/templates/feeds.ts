@@ -24,14 +24,14 @@ function titleOf({ title, cancelled }: { title: string; cancelled: boolean }, wo
 
 function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): IcsEntry[] {
   return meetings.map((one) => ({
-    ...{
-      uid: feedUid(one.meetingId),
-      sequence: one.sequence,
-      stamp,
-      title: titleOf(one, words),
-      kind: words.kinds[one.kind] ?? one.kind,
-    },
-    ...{ start: new Date(one.startsAt), end: new Date(one.endsAt), cancelled: one.cancelled },
+    uid: feedUid(one.meetingId),
+    sequence: one.sequence,
+    stamp,
+    title: titleOf(one, words),
+    kind: words.kinds[one.kind] ?? one.kind,
+    start: new Date(one.startsAt),
+    end: new Date(one.endsAt),
+    cancelled: one.cancelled,
     place: [one.room, one.floor, one.address].filter((part) => part !== "").join(" "),
     text: lines(one.chairText === "" ? "" : words.chair(one.chairText), one.dress, one.note),
   }))
@@ -39,16 +39,17 @@ function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): 
 
 const roomEntries = (feed: RoomFeed, words: FeedWords): IcsEntry[] =>
   feed.lines.map((one) => ({
-    ...{
-      uid: feedUid(one.id),
-      sequence: one.sequence,
-      stamp: one.stamp,
-      start: one.from,
-      end: one.to,
-      text: "",
-      kind: "",
-    },
-    ...{ title: titleOf(one, words), place: feed.title, cancelled: one.cancelled, tentative: one.tentative },
+    uid: feedUid(one.id),
+    sequence: one.sequence,
+    stamp: one.stamp,
+    start: one.from,
+    end: one.to,
+    text: "",
+    kind: "",
+    title: titleOf(one, words),
+    place: feed.title,
+    cancelled: one.cancelled,
+    tentative: one.tentative,
   }))
 
 function personEntries({ parts, bookings }: PersonFeed, words: FeedWords): IcsEntry[] {
@@ -56,16 +57,17 @@ function personEntries({ parts, bookings }: PersonFeed, words: FeedWords): IcsEn
     entries.map((entry) => personalEntry(participationId, entry, publishedAt, words)),
   )
   const booked = bookings.map((one) => ({
-    ...{
-      uid: feedUid(one.id),
-      sequence: one.sequence,
-      stamp: one.stamp,
-      start: one.from,
-      end: one.to,
-      text: "",
-      kind: "",
-    },
-    ...{ title: titleOf(one, words), place: one.room, cancelled: one.cancelled, tentative: one.tentative },
+    uid: feedUid(one.id),
+    sequence: one.sequence,
+    stamp: one.stamp,
+    start: one.from,
+    end: one.to,
+    text: "",
+    kind: "",
+    title: titleOf(one, words),
+    place: one.room,
+    cancelled: one.cancelled,
+    tentative: one.tentative,
   }))
   return [...own, ...booked]
 }

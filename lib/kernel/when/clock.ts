@@ -13,7 +13,8 @@ export type ClockAsk = { half: Half | null; wholeDay: boolean }
 /** A longer meeting is not concluded from an end that stands before its start. */
 const LONGEST_GUESS = 600
 /** Duties begin in the evening and end in the morning. */
-const [EVENING, MORNING] = [17 * 60, 9 * 60]
+const EVENING = 17 * 60
+const MORNING = 9 * 60
 
 /** The hour from 0 to 28 by the part of the day. Null when the two contradict each other. */
 function hourOf(hour: number, half: Half): number | null {

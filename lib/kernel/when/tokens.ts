@@ -120,8 +120,10 @@ const DATE_BEFORE_DATE = rule("(\\d{1,2})(?=\\s*(?:[-、,]|至|到|和)\\s*\\d{1
 }))
 /** 26.3.5 and 3/5/26; where both readings are possible, neither is taken. */
 const SHORT_YEAR = rule("(\\d{1,2})([/.-])(\\d{1,2})\\2(\\d{1,2})(?![\\d:])", (m) => {
-  const [first, last] = [n(m, 1), n(m, 4)]
-  const [yearFirst, yearLast] = [first >= 20, last >= 20]
+  const first = n(m, 1)
+  const last = n(m, 4)
+  const yearFirst = first >= 20
+  const yearLast = last >= 20
   if (yearFirst === yearLast) return { is: "remark", text: UNREAD }
   return yearFirst ? full(first, n(m, 3), last) : open(first, n(m, 3), last)
 })

@@ -134,7 +134,9 @@ export function lostTime(
     const meeting = plans.find(({ id }) => id === scope.meetingId)
     return meeting && meeting.from !== null && meeting.to !== null ? { from: meeting.from, to: meeting.to } : null
   }
-  const [first, last] = [instantOf(event.startsOn, "00:00", event.zone), instantOf(event.endsOn, "24:00", event.zone)]
-  const [from, to] = [scope.from ?? first, scope.to ?? last]
+  const first = instantOf(event.startsOn, "00:00", event.zone)
+  const last = instantOf(event.endsOn, "24:00", event.zone)
+  const from = scope.from ?? first
+  const to = scope.to ?? last
   return from && to && to > now ? { from: toMinutes(from > now ? from : now), to: toMinutes(to) } : null
 }

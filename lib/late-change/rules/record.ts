@@ -31,7 +31,11 @@ export function recordOf(
       cards.length === 0
         ? []
         : {
-            ...{ meetingId, title, startsAt, planId, strip },
+            meetingId,
+            title,
+            startsAt,
+            planId,
+            strip,
             cards: cards.map((card) => ({ ...card, participationId: own(card.participationId) })),
           },
     ),

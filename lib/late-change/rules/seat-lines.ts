@@ -15,7 +15,10 @@ export function cardLines(cards: ChangeProposal["cards"], { geometry }: Plan, na
     return seat ? { seatId: seat.id, ...seatName(seat) } : null
   }
   return cards.map(({ participationId, from, to }) => ({
-    ...{ participationId, name: nameOf(participationId), from: name(from), to: name(to) },
+    participationId,
+    name: nameOf(participationId),
+    from: name(from),
+    to: name(to),
   }))
 }
 
@@ -43,7 +46,8 @@ export function rowStrip(cards: readonly CardMove[], { seats, geometry }: Plan, 
       const sits = at.get(id)
       return sits === undefined ? null : { id: sits, name: nameOf(sits) }
     })
-  const [was, is] = [people(before), people(after)]
+  const was = people(before)
+  const is = people(after)
   const used = row.flatMap((_, place) => (was[place] || is[place] ? [place] : []))
   const [first = 0, last = 0] = [used[0], used.at(-1)]
   const cut = <T>(list: readonly T[]): T[] => list.slice(first, last + 1)

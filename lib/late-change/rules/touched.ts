@@ -10,7 +10,9 @@ import { type PresenceScope, scopeCovers } from "@/lib/presence/rules/scope"
 import type { InsteadLine, MeetingTouched, Named, QuorumLine, SeatsLine } from "../schema/lines"
 
 export const touchedOf = ({ id: meetingId, title, from }: MeetingPlan): MeetingTouched => ({
-  ...{ meetingId, title, startsAt: from === null ? null : fromMinutes(from).toISOString() },
+  meetingId,
+  title,
+  startsAt: from === null ? null : fromMinutes(from).toISOString(),
 })
 
 /** Not over and not cancelled. */

@@ -54,8 +54,12 @@ const recordV2 = recordV1.extend({
   places: z.array(z.object({ ...meeting, revision: z.number(), was: place, is: place })),
   halls: z.array(
     z.object({
-      ...{ ...meeting, planId: z.string(), hall: z.string(), anew: z.boolean() },
-      ...{ seated: z.number(), unseated: z.number() },
+      ...meeting,
+      planId: z.string(),
+      hall: z.string(),
+      anew: z.boolean(),
+      seated: z.number(),
+      unseated: z.number(),
     }),
   ),
   /** Seats closed in the plans of these meetings. */
@@ -70,6 +74,10 @@ const recordV2 = recordV1.extend({
 export const recordFormat = frozenFormat(recordV1).next(recordV2, (older) => ({
   ...older,
   format: 2 as const,
-  ...{ places: [], halls: [], closed: [], closureId: null, details: null },
+  places: [],
+  halls: [],
+  closed: [],
+  closureId: null,
+  details: null,
 }))
 export type ChangeRecord = Newest<typeof recordFormat>

@@ -33,7 +33,11 @@ export async function movePlacesBack(
     const opened = await openMeetings(tx, actor, eventId)
     if (!opened.ok) return opened
     const standings = places.map(({ meetingId, revision, was: { from, to, roomId } }) => ({
-      ...{ meetingId, revision, from, to, roomId },
+      meetingId,
+      revision,
+      from,
+      to,
+      roomId,
     }))
     const put = await putAll(tx, actor, opened.value, standings, true)
     if (!put.ok) return put

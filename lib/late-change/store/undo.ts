@@ -96,7 +96,10 @@ async function putBack(
     const moves = cards
       .filter(({ participationId, from, to }) => participationId !== gone && from?.seatId !== to?.seatId)
       .map(({ participationId, from, to }) => ({
-        ...{ participationId, from: to?.seatId ?? null, to: from?.seatId ?? null, reason: null },
+        participationId,
+        from: to?.seatId ?? null,
+        to: from?.seatId ?? null,
+        reason: null,
       }))
     if (moves.length === 0) continue
     const moved = await moveSeats(tx, actor, { eventId, planId, moves })

@@ -37,7 +37,11 @@ export async function writePlaces(
   const eventId = event.id
   if (lines.places.length > 0) {
     const moves = lines.places.map(({ meetingId, revision, is: { from, to, roomId } }) => ({
-      ...{ meetingId, revision, from, to, roomId },
+      meetingId,
+      revision,
+      from,
+      to,
+      roomId,
     }))
     const moved = await changePlan(moveMeetings)(actor, { eventId, moves })
     if (!moved.ok) return moved

@@ -31,7 +31,9 @@ export async function writeSeats(
   for (const { planId, method, cards } of lines.seats) {
     if (method === "none" || method === "print" || (cards.length === 0 && change.broken.length === 0)) continue
     const shown = cards.map(({ participationId, from, to }) => ({
-      ...{ participationId: own(participationId), from: from?.seatId ?? null, to: to?.seatId ?? null },
+      participationId: own(participationId),
+      from: from?.seatId ?? null,
+      to: to?.seatId ?? null,
     }))
     const ask = { eventId, planId, change: known, method, shown }
     // A newcomer had no id yet when it was solved.

@@ -17,7 +17,8 @@ export function roomTaken(
   room: string,
   zone: Zone,
 ): Extract<HoldRefusal, { code: "room_taken" }> {
-  const [from, until] = [fromMinutes(by.from), fromMinutes(by.to)]
+  const from = fromMinutes(by.from)
+  const until = fromMinutes(by.to)
   const day = wantedFrom === null ? "" : dayOf(fromMinutes(wantedFrom), zone)
   const sameDay = dayOf(from, zone) === day && dayOf(until, zone) === day
   const words = sameDay ? timeOf : stampOf

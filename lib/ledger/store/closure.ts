@@ -14,9 +14,19 @@ export async function writeClosure(
   const id = newId()
   await tx.occupancy.create({
     data: {
-      ...{ id, causeId: id, cause: "CLOSURE", subjectKind: "ROOM", subjectId: roomId, exclusive: true, title, note },
-      ...{ from: fromMinutes(from), to: fromMinutes(to), venueId },
-      ...{ createdById: actorId(actor), createdByName: actor.name },
+      id,
+      causeId: id,
+      cause: "CLOSURE",
+      subjectKind: "ROOM",
+      subjectId: roomId,
+      exclusive: true,
+      title,
+      note,
+      from: fromMinutes(from),
+      to: fromMinutes(to),
+      venueId,
+      createdById: actorId(actor),
+      createdByName: actor.name,
     },
   })
   return id

@@ -12,7 +12,10 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   roomId: meeting.roomId,
   layout: meeting.layout,
   scopes: meeting.scopes.map(({ role, kind, ref, participationId, optional }) => ({
-    ...{ role, kind, ref, participationId },
+    role,
+    kind,
+    ref,
+    participationId,
     ...(optional ? { optional } : {}),
   })),
   scopeText: meeting.scopeText,
@@ -41,7 +44,8 @@ export function changesBetween(before: readonly MeetingPlan[], after: readonly M
   for (const meeting of after) {
     const old = was.get(meeting.id)
     if (old === meeting) continue
-    const [from, to] = [old && stateOf(old), stateOf(meeting)]
+    const from = old && stateOf(old)
+    const to = stateOf(meeting)
     if (!from) {
       changes.push({ id: meeting.id, title: meeting.title, before: null, after: to })
       continue

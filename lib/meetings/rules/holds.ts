@@ -53,7 +53,9 @@ export function roomHolds(
   const holdOf = new Map<string, RoomHold>()
   const holds: RoomHold[] = []
   for (const meeting of ordered) {
-    const [from, to, roomId] = [meeting.from as number, meeting.to as number, meeting.roomId as string]
+    const from = meeting.from as number
+    const to = meeting.to as number
+    const roomId = meeting.roomId as string
     const above = tree.ancestorsOf(meeting.id).find((id) => byId.get(id)?.roomId === roomId)
     const hold = above === undefined ? undefined : holdOf.get(above)
     if (hold && above !== undefined && from <= hold.held.to && to >= hold.held.from) {

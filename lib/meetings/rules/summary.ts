@@ -7,7 +7,8 @@ import { usualWord } from "../schema/kinds"
 /** "2027-01-14 16:00–17:30". The end includes its day when it is a different one. "" without a time. */
 export function timeWords(from: number | null, to: number | null, zone: Zone): string {
   if (from === null || to === null) return ""
-  const [start, end] = [fromMinutes(from), fromMinutes(to)]
+  const start = fromMinutes(from)
+  const end = fromMinutes(to)
   return `${stampOf(start, zone)}–${dayOf(start, zone) === dayOf(end, zone) ? timeOf(end, zone) : stampOf(end, zone)}`
 }
 

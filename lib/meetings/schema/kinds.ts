@@ -36,17 +36,24 @@ const KINDS = {
   PREPARATORY: {
     ...ORDINARY,
     words: ["预备会议", "预备会", "Preparatory meeting"],
-    ...{ plenary: true, rostrum: "empty", order: "opens", quorum: "twoThirds" },
+    plenary: true,
+    rostrum: "empty",
+    order: "opens",
+    quorum: "twoThirds",
   },
   PLENARY: {
     ...ORDINARY,
     words: ["全体会议", "全会", "大会全体会议", "Plenary", "Plenary meeting"],
-    ...{ plenary: true, rostrum: "executive", order: "line", quorum: "twoThirds" },
+    plenary: true,
+    rostrum: "executive",
+    order: "line",
+    quorum: "twoThirds",
   },
   PRESIDIUM: {
     ...ORDINARY,
     words: ["主席团会议", "主席团会", "Presidium", "Presidium meeting"],
-    ...{ rostrum: "presidium", order: "line" },
+    rostrum: "presidium",
+    order: "line",
   },
   DELEGATION: {
     ...ORDINARY,

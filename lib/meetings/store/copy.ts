@@ -27,7 +27,8 @@ export const copyMeeting = (actor: Actor, ask: CopyMeeting): Promise<Outcome<{ i
     const source = found.value
     let slot: { from: number | null; to: number | null } = { from: null, to: null }
     if (ask.day !== "" && source.from !== null && source.to !== null) {
-      const [start, end] = [fromMinutes(source.from), fromMinutes(source.to)]
+      const start = fromMinutes(source.from)
+      const end = fromMinutes(source.to)
       const nights = dayOf(start, event.zone) === dayOf(end, event.zone) ? 0 : 1
       const endDay = dayOf(new Date(Date.parse(`${ask.day}T00:00:00Z`) + nights * 86_400_000), "UTC")
       const made = slotOf(

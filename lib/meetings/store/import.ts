@@ -51,7 +51,8 @@ async function plannedImport(
   if (!tables.ok) return tables
   const sheets = scheduleSheets(tables.value, choices?.sheets ?? null)
   if (choices === null && !sheets.some((sheet) => sheet.include)) return refuse({ code: "schedule_not_found" })
-  const [rooms, roster] = [await known.rooms(), await known.roster()]
+  const rooms = await known.rooms()
+  const roster = await known.roster()
   const kindNames = kindNamesWith((await officeSettingsOf(tx)).kindNames)
   const { zone, startsOn, endsOn } = event
   const knownCodes = existing.flatMap((meeting) => (meeting.code === "" ? [] : meeting.code))

@@ -7,7 +7,8 @@ import type { Shift } from "./open"
  */
 export async function keepDistance(tx: Tx, shifts: readonly Shift[]): Promise<void> {
   if (shifts.length === 0) return
-  const [ids, minutes] = [shifts.map((shift) => shift.meetingId), shifts.map((shift) => shift.minutes)]
+  const ids = shifts.map((shift) => shift.meetingId)
+  const minutes = shifts.map((shift) => shift.minutes)
   await tx.$executeRaw`
     UPDATE "Task" SET "dueAt" = "dueAt" + shift.minutes * interval '1 minute', revision = revision + 1
     FROM unnest(${ids}::text[], ${minutes}::int[]) AS shift(id, minutes)

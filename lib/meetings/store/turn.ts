@@ -45,7 +45,9 @@ export async function turnMeetings(
     const summaries = [before && (await opened.summary(before)), after && (await opened.summary(after))] as const
     const subject = { kind: "meeting", id: change.id, title: after?.title ?? change.title }
     records.push({
-      ...{ eventId: opened.event.id, action, subject },
+      eventId: opened.event.id,
+      action,
+      subject,
       ...(summaries[0] && summaries[1]
         ? summaryChanges(summaries[0], summaries[1])
         : { before: summaries[0], after: summaries[1] }),

@@ -32,7 +32,11 @@ export async function writeProgramme(
   const creating = plan.items.filter(({ action }) => action === "create").map((item) => ({ ...item, id: newId() }))
   await tx.meeting.createMany({
     data: creating.map(({ id, said, values, told: imported }, index) => ({
-      ...{ id, eventId, externalId: said.id, position: first + index, imported },
+      id,
+      eventId,
+      externalId: said.id,
+      position: first + index,
+      imported,
       ...columns(values, made, now),
     })),
   })

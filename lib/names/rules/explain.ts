@@ -12,7 +12,8 @@ function explainCharacters(position: number, first: string, second: string, opti
   if (!a || !b) return { code: a ? "unknown_last" : "unknown_both", ...at }
   if (a.count !== b.count) return { code: "fewer_strokes", ...at, firstCount: a.count, secondCount: b.count }
   for (let i = 0; i < a.count; i++) {
-    const [firstType, secondType] = [a.strokes.charAt(i), b.strokes.charAt(i)]
+    const firstType = a.strokes.charAt(i)
+    const secondType = b.strokes.charAt(i)
     if (firstType !== secondType) {
       return { code: "stroke_type", ...at, count: a.count, stroke: i + 1, firstType, secondType }
     }
@@ -41,7 +42,8 @@ export function explainOrder(a: string, b: string, options: OrderOptions): Order
     if (i === 1 && options.rule === "surname" && isSingleName(first) && !isSingleName(second)) {
       return { order, steps: [...steps, { code: "single_name_first", first: firstName, second: secondName, surname }] }
     }
-    const [x, y] = [first[i] ?? "", second[i] ?? ""]
+    const x = first[i] ?? ""
+    const y = second[i] ?? ""
     if (x !== y) return { order, steps: [...steps, explainCharacters(i + 1, x, y, options)] }
     steps.push({ code: "same_character", position: i + 1, char: x })
   }

@@ -1,6 +1,16 @@
 /** Letters that are no plain letter with a mark. */
 const LETTERS: Readonly<Record<string, string>> = {
-  ...{ đ: "d", ð: "d", ø: "o", ł: "l", ı: "i", ß: "ss", æ: "ae", œ: "oe", þ: "th", ŋ: "n", ə: "e" },
+  đ: "d",
+  ð: "d",
+  ø: "o",
+  ł: "l",
+  ı: "i",
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  þ: "th",
+  ŋ: "n",
+  ə: "e",
 }
 
 /**

@@ -13,7 +13,8 @@ const withoutRemark = (query: string): string => query.replace(/(?!^)[（(][^（
  */
 export function matchesKey(searchKey: string, query: string): boolean {
   const asked = withoutRemark(query)
-  const [wanted, spelled] = [folded(asked), asPinyin(asked)]
+  const wanted = folded(asked)
+  const spelled = asPinyin(asked)
   if (wanted === "") return true
   const [name = "", ...spellings] = searchKey.split("\n")
   return name.includes(wanted) || spellings.some((spelling) => spelling.startsWith(spelled))

@@ -64,7 +64,8 @@ async function putBack(rows: readonly Taken[], nextTryAt: Date): Promise<void> {
  */
 async function take(now: Date): Promise<Taken[]> {
   const until = after(now, LOCK_MINUTES)
-  const [stale, beyond] = [after(now, 2 * LOCK_MINUTES), after(now, DAY)]
+  const stale = after(now, 2 * LOCK_MINUTES)
+  const beyond = after(now, DAY)
   return db().$queryRaw<Taken[]>`
     UPDATE "OutboxMessage" SET "lockedUntil" = ${until}
     WHERE id IN (

@@ -37,7 +37,8 @@ async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Aske
   return rows.map((row): OutsideHold => {
     const withMargins = row.cause === "MEETING" || row.cause === "BOOKING"
     const room = row.subjectKind === "ROOM" && withMargins ? byId.get(row.subjectId) : undefined
-    const [from, to] = [toMinutes(row.from), toMinutes(row.to)]
+    const from = toMinutes(row.from)
+    const to = toMinutes(row.to)
     return {
       subjectKind: row.subjectKind === "ROOM" ? "ROOM" : "PERSON",
       subjectId: row.subjectId,

@@ -27,7 +27,9 @@ function reachOf(event: EventHead, meetings: readonly MeetingPlan[]): Interval {
 async function confirmationsOf(eventId: string, tx: Tx): Promise<Confirmation[]> {
   const rows = await tx.roomConfirmation.findMany({ where: { meeting: { eventId } }, orderBy: { meetingId: "asc" } })
   return rows.map(({ meetingId, roomId, startsAt, endsAt, status }) => ({
-    ...{ meetingId, roomId, status },
+    meetingId,
+    roomId,
+    status,
     from: toMinutes(startsAt),
     to: toMinutes(endsAt),
   }))
@@ -53,7 +55,8 @@ export async function conflictPlan({ event, meetings, ...known }: KnownPlan, tx:
  * The plan after its meetings changed in this transaction. Outside holds are read again only when the period has grown.
  */
 export async function planAfter(before: ConflictPlan, { event, meetings }: KnownPlan, tx: Tx): Promise<ConflictPlan> {
-  const [then, now] = [reachOf(event, before.meetings), reachOf(event, meetings)]
+  const then = reachOf(event, before.meetings)
+  const now = reachOf(event, meetings)
   if (contains(then, now)) return { ...before, meetings }
   const { rooms, participants } = before
   return {

@@ -100,7 +100,8 @@ function timeAlternatives(finder: Finder, limit = 3): TimeAlternative[] {
   const { meetingId, now } = finder.ask
   if (meetingId === null || now === null) return []
   const { prepared } = finder
-  const [start, length] = [now.from, now.to - now.from]
+  const start = now.from
+  const length = now.to - now.from
   // The days of the plan, limited to one day before and after the meeting.
   const first = Math.max(prepared.slots[0]?.from ?? start, start - 1440)
   const last = Math.min(

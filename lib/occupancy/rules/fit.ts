@@ -31,7 +31,8 @@ export function confirmationLack(
 }
 
 function roomFindings(meeting: MeetingPlan, room: RoomDto, people: Int32Array, prepared: Prepared): Finding[] {
-  const [from, to] = [meeting.from as number, meeting.to as number]
+  const from = meeting.from as number
+  const to = meeting.to as number
   const when = { a: meeting.id, from, to, minutes: to - from }
   const { id: roomId, opensAt, closesAt } = room
   const found: Finding[] = []

@@ -34,7 +34,8 @@ export function groupPairs<P extends Against>(pairs: readonly P[], prepared: Pre
     else candidates.set(key, { a, b, pairs: [pair] })
   }
   for (const pair of pairs) {
-    const [headA, headB] = [headingOf(pair.a), headingOf(pair.b)]
+    const headA = headingOf(pair.a)
+    const headB = headingOf(pair.b)
     if (headA === headB) continue
     if (headB !== null) offer(pair.a, headB, pair)
     if (headA !== null) offer(headA, pair.b, pair)

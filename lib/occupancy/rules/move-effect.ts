@@ -29,7 +29,8 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
   const before = prepare(plan)
   const now = findConflicts(plan, before)
   const then = findConflicts(planWith(plan, moved))
-  const [nowIds, thenIds] = [new Set(now.map((one) => one.id)), new Set(then.map((one) => one.id))]
+  const nowIds = new Set(now.map((one) => one.id))
+  const thenIds = new Set(then.map((one) => one.id))
   const numbers = new Set(moved.flatMap((meeting) => Array.from(before.peopleOf(meeting.id))))
   return {
     moved,

@@ -18,7 +18,9 @@ function grown(list: Int32Array): Int32Array<ArrayBuffer> {
  * of pairs found.
  */
 export function sweepOverlaps({ starts, items }: Timelines, from: Int32Array, to: Int32Array): Triples {
-  let [a, b, person] = [new Int32Array(1024), new Int32Array(1024), new Int32Array(1024)]
+  let a = new Int32Array(1024)
+  let b = new Int32Array(1024)
+  let person = new Int32Array(1024)
   let count = 0
   let open = new Int32Array(64)
   for (let who = 0; who + 1 < starts.length; who += 1) {
@@ -56,7 +58,9 @@ export function sweepWays(
   minutes: Int32Array,
   size: number,
 ): Triples {
-  let [a, b, person] = [new Int32Array(256), new Int32Array(256), new Int32Array(256)]
+  let a = new Int32Array(256)
+  let b = new Int32Array(256)
+  let person = new Int32Array(256)
   let count = 0
   let open = new Int32Array(64)
   for (let who = 0; who + 1 < starts.length; who += 1) {

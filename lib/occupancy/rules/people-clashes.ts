@@ -41,7 +41,12 @@ export const twiceAgainst = (a: Slot, b: Slot, people: number[]): Against =>
 
 /** Two slots with less time in between than travelling takes (`needed` minutes). */
 export const hurriedAgainst = (a: Slot, b: Slot, people: number[], needed: number): Against & { way: Way } => ({
-  ...{ a: a.id, b: b.id, outsideTitle: a.outsideTitle ?? b.outsideTitle, from: a.to, to: b.from, people },
+  a: a.id,
+  b: b.id,
+  outsideTitle: a.outsideTitle ?? b.outsideTitle,
+  from: a.to,
+  to: b.from,
+  people,
   mild: isMild(a, b, people),
   way: { gap: b.from - a.to, needed, fromVenueId: a.venueId ?? "", toVenueId: b.venueId ?? "" },
 })

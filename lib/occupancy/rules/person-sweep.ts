@@ -16,7 +16,8 @@ export type PersonSweep = {
 function byPair({ count, a, b, person }: Triples, slotCount: number): SlotPair[] {
   const book = new Map<number, SlotPair>()
   for (let i = 0; i < count; i += 1) {
-    const [one, other] = [a[i] as number, b[i] as number]
+    const one = a[i] as number
+    const other = b[i] as number
     const key = one * slotCount + other
     const known = book.get(key)
     if (known) known.people.push(person[i] as number)

@@ -106,7 +106,8 @@ export function slotOfMeeting(
   presence: Presence,
 ): Slot {
   const venueId = meeting.roomId === null ? null : (rooms.get(meeting.roomId)?.venueId ?? null)
-  const [from, to] = [meeting.from as number, meeting.to as number]
+  const from = meeting.from as number
+  const to = meeting.to as number
   const who = peopleAt(meeting, roster, presence, all)
   return { id: meeting.id, outsideTitle: null, meeting, from, to, venueId, ...who, tentative: false }
 }

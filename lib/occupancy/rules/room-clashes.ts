@@ -38,7 +38,9 @@ export function claimsByRoom(prepared: Prepared): Map<string, Claim[]> {
   for (const hold of prepared.plan.outside)
     if (hold.subjectKind === "ROOM")
       add({
-        ...{ roomId: hold.subjectId, from: hold.from, to: hold.to },
+        roomId: hold.subjectId,
+        from: hold.from,
+        to: hold.to,
         members: [{ id: hold.causeId, from: hold.heldFrom, to: hold.heldTo }],
         outsideTitle: hold.title,
         tentative: hold.tentative === true,
@@ -102,7 +104,8 @@ export function insideClaim(claim: Claim, prepared: Prepared): Finding[] {
   const members = claim.members
   for (let i = 0; i < members.length; i += 1)
     for (let j = i + 1; j < members.length; j += 1) {
-      const [a, b] = [members[i], members[j]]
+      const a = members[i]
+      const b = members[j]
       if (!a || !b || overlapMinutes(a, b) === 0 || prepared.tree.related(a.id, b.id)) continue
       found.push(clash({ ...claim, ...a, members: [a] }, { ...claim, ...b, members: [b] }, prepared))
     }

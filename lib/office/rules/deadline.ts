@@ -2,7 +2,8 @@ import { DAY } from "@/lib/kernel/day-minutes"
 import { dayOf, instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 
 /** Deadlines nobody chose fall between these times of a working day, when somebody is there to ask. */
-const [OPENS, CLOSES] = ["08:30", "17:30"]
+const OPENS = "08:30"
+const CLOSES = "17:30"
 /** No holidays are longer. */
 const MOST_DAYS = 14
 

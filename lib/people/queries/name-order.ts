@@ -62,7 +62,13 @@ export async function nameOrderFor(actor: Actor, eventId: string): Promise<NameO
     const { id, name, category, groupId, groupName, groupShortName, listNumber } = person
     const spelling = spellingOf(person, settings)
     return {
-      ...{ id, name, category, groupId, groupName, groupShortName, listNumber },
+      id,
+      name,
+      category,
+      groupId,
+      groupName,
+      groupShortName,
+      listNumber,
       listedName: names.get(id) ?? name,
       spelling: spelling === name ? "" : spelling,
       unknown: unknownOf(person, settings),

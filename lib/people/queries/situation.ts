@@ -17,15 +17,13 @@ export async function situationOf(
   tx: Tx,
 ): Promise<ImportSituation> {
   const coverage = printFontCoverage()
-  const [existing, groups, officePeople] = [
-    await listedPeople(eventId, tx),
-    await groupsOf(eventId, tx),
-    await tx.person.findMany({
-      where: { phone: { in: [...new Set(phones)] }, participations: { none: { eventId } } },
-      select: { id: true, name: true, phone: true },
-      orderBy: { id: "asc" },
-    }),
-  ]
+  const existing = await listedPeople(eventId, tx)
+  const groups = await groupsOf(eventId, tx)
+  const officePeople = await tx.person.findMany({
+    where: { phone: { in: [...new Set(phones)] }, participations: { none: { eventId } } },
+    select: { id: true, name: true, phone: true },
+    orderBy: { id: "asc" },
+  })
   const rows = await tx.participation.findMany({ where: { eventId }, select: { id: true, imported: true } })
   const imported = new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)]))
   const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]

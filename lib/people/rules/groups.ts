@@ -24,7 +24,8 @@ export function shortNamesOf(names: readonly string[], kind: GroupKind): string[
 
 /** The edit distance of two texts (Levenshtein). */
 export function distance(a: string, b: string): number {
-  const [left, right] = [[...a], [...b]]
+  const left = [...a]
+  const right = [...b]
   let row = right.map((_, index) => index + 1)
   left.forEach((char, i) => {
     let corner = i
@@ -50,6 +51,7 @@ export function nearestNames(name: string, known: readonly string[], kind: Group
 
 /** True when the distinguishing part differs by one character, which is probably a typing error. */
 export const isSlipOf = (name: string, known: string, kind: GroupKind): boolean => {
-  const [a, b] = [groupKey(name), groupKey(known)]
+  const a = groupKey(name)
+  const b = groupKey(known)
   return a !== b && distance(a, b) === 1 && [...shortNameOf(known, kind)].length >= 2
 }

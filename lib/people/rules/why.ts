@@ -72,7 +72,8 @@ function byDelegation(a: Asked, b: Asked): { firstId: string; step: WhyStep } {
 }
 
 const byList = (a: Asked, b: Asked): { firstId: string; step: WhyStep } => {
-  const [left, right] = [a.listNumber || Infinity, b.listNumber || Infinity]
+  const left = a.listNumber || Infinity
+  const right = b.listNumber || Infinity
   const aFirst = left === right ? a.id < b.id : left < right
   return { firstId: aFirst ? a.id : b.id, step: { code: "same_in_list" } }
 }

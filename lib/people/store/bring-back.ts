@@ -29,7 +29,9 @@ export async function bringBack(
     await tx.participation.create({ data: { id, eventId, personId, groupId, ...participationData(values) } })
   }
   const records = people.map(({ id, name, after }) => ({
-    ...{ eventId, action, subject: { kind: "participation", id, title: name } },
+    eventId,
+    action,
+    subject: { kind: "participation", id, title: name },
     after,
   }))
   await writeAudits(tx, actor, records)

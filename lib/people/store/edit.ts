@@ -139,7 +139,9 @@ export async function patchPeople(
       actor,
       eventId,
       renewed.map((person) => ({
-        ...{ personId: person.personId, name: person.name, after: ofPerson },
+        personId: person.personId,
+        name: person.name,
+        after: ofPerson,
         before: Object.fromEntries(Object.keys(ofPerson).map((field) => [field, person[field as keyof ListedPerson]])),
       })),
     )

@@ -70,7 +70,8 @@ function keepPeople(
   const parts = ({ before, after }: PersonChange): string[] => (before && after ? Object.keys(after) : [])
   const fields = [...new Set(people.flatMap(parts))]
   return keepStep(tx, actor, {
-    ...{ eventId, area: "people" },
+    eventId,
+    area: "people",
     words: {
       code,
       // Those who are not on the list can be named by nothing else.

@@ -27,7 +27,10 @@ export async function revealPhone(
   const subject = { kind: "participation", id, title: name }
   const seen = await db().auditEntry.findFirst({
     where: {
-      ...{ subjectKind: subject.kind, subjectId: id, action: "people.reveal", actorId: actorId(actor) },
+      subjectKind: subject.kind,
+      subjectId: id,
+      action: "people.reveal",
+      actorId: actorId(actor),
       at: { gt: new Date(now.getTime() - SAME_LOOK) },
     },
     select: { id: true },

@@ -64,7 +64,8 @@ async function patchAlike(
 ): Promise<Turned> {
   const alike = new Map<string, { values: SentValues; group: GroupedPerson[] }>()
   for (const { id, after } of changes) {
-    const [person, key] = [people.get(id), JSON.stringify(after)]
+    const person = people.get(id)
+    const key = JSON.stringify(after)
     const known = alike.get(key) ?? { values: after ?? {}, group: [] }
     alike.set(key, known)
     if (person) known.group.push(person)

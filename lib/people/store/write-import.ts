@@ -42,7 +42,9 @@ async function writeCreates(
   groups: GroupIds,
 ): Promise<void> {
   const planned = create.map(({ row, values, personId, kept }) => ({
-    ...{ values, kept, said: saidBy(values, row.given) },
+    values,
+    kept,
+    said: saidBy(values, row.given),
     personId: personId ?? newId(),
     known: personId !== null,
   }))

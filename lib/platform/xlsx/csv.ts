@@ -15,7 +15,11 @@ type Options = { to?: number; quoted?: boolean }
 
 const parsed = (text: string, delimiter: string, { to, quoted = true }: Options = {}): string[][] =>
   parse(text, {
-    ...{ bom: true, delimiter, relax_column_count: true, relax_quotes: true, skip_empty_lines: false },
+    bom: true,
+    delimiter,
+    relax_column_count: true,
+    relax_quotes: true,
+    skip_empty_lines: false,
     record_delimiter: ["\r\n", "\n", "\r"],
     ...(quoted ? {} : { quote: false }),
     ...(to === undefined ? {} : { to }),

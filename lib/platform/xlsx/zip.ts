@@ -31,7 +31,8 @@ function longAt(view: DataView, at: number): number {
 /** Where the directory begins, and how many entries it has. */
 function startOfDirectory(view: DataView): { at: number; count: number } {
   const end = findEnd(view)
-  const [count, at] = [view.getUint16(end + 10, true), view.getUint32(end + 16, true)]
+  const count = view.getUint16(end + 10, true)
+  const at = view.getUint32(end + 16, true)
   if (end < 20 || view.getUint32(end - 20, true) !== LOCATOR_64) return { at, count }
   const long = longAt(view, end - 12)
   if (long + 56 > view.byteLength || view.getUint32(long, true) !== END_OF_DIRECTORY_64) return broken()

@@ -52,7 +52,10 @@ export function frozenLists(meeting: MeetingPlan, roster: Roster, presence: Pres
     return isAway(standing) ? [{ participationId, standing, substituteId }] : []
   })
   return {
-    ...{ attend: inRole("ATTEND"), chair: inRole("CHAIR"), speak: inRole("SPEAK"), serve: inRole("SERVE") },
+    attend: inRole("ATTEND"),
+    chair: inRole("CHAIR"),
+    speak: inRole("SPEAK"),
+    serve: inRole("SERVE"),
     ...(away.length > 0 ? { away } : {}),
   }
 }

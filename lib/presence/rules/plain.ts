@@ -11,8 +11,14 @@ export type PlainSaid = Pick<Said, "participationId" | "answer" | "decision" | "
 
 export const plainPresence = (presence: Presence): PlainSaid[] =>
   [...presence.values()].flat().map(({ participationId, answer, decision, substituteId, scope, saidAt }) => ({
-    ...{ participationId, answer, decision, substituteId, meetingId: scope.meetingId },
-    ...{ from: scope.from?.getTime() ?? null, to: scope.to?.getTime() ?? null, saidAt: saidAt.getTime() },
+    participationId,
+    answer,
+    decision,
+    substituteId,
+    meetingId: scope.meetingId,
+    from: scope.from?.getTime() ?? null,
+    to: scope.to?.getTime() ?? null,
+    saidAt: saidAt.getTime(),
   }))
 
 const dateOf = (time: number | null): Date | null => (time === null ? null : new Date(time))
@@ -20,7 +26,11 @@ const dateOf = (time: number | null): Date | null => (time === null ? null : new
 export const presenceOfPlain = (said: readonly PlainSaid[]): Presence =>
   presenceIndex(
     said.map(({ meetingId, from, to, saidAt, ...about }) => ({
-      ...{ ...about, scope: scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) }), saidAt: new Date(saidAt) },
-      ...{ reason: "", substituteName: "", substitutePost: "" },
+      ...about,
+      scope: scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) }),
+      saidAt: new Date(saidAt),
+      reason: "",
+      substituteName: "",
+      substitutePost: "",
     })),
   )

@@ -93,7 +93,10 @@ export function leaveChoices(
         choices: [
           ...spans.map((part) => ({ value: `${part}:${day}`, part, title: "", startsAt: first.startsAt })),
           ...open.map(({ meetingId, title, startsAt }) => ({
-            ...{ value: `meeting:${meetingId}`, part: "meeting" as const, title, startsAt },
+            value: `meeting:${meetingId}`,
+            part: "meeting" as const,
+            title,
+            startsAt,
           })),
         ],
       },

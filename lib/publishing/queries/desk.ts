@@ -72,13 +72,18 @@ async function openReleases(eventId: string): Promise<PublishDesk["releases"]> {
   const rows = await db().seatingRelease.findMany({
     where: { status: { in: ["SUBMITTED", "CHECKED"] }, plan: { eventId } },
     select: {
-      ...{ status: true, authorName: true, submittedAt: true },
+      status: true,
+      authorName: true,
+      submittedAt: true,
       plan: { select: { meeting: { select: { id: true, title: true } } } },
     },
     orderBy: { submittedAt: "asc" },
   })
   return rows.map(({ status, authorName: author, submittedAt: at, plan: { meeting } }) => ({
-    ...{ meetingId: meeting.id, title: meeting.title, author, at },
+    meetingId: meeting.id,
+    title: meeting.title,
+    author,
+    at,
     status: status === "CHECKED" ? "CHECKED" : "SUBMITTED",
   }))
 }

@@ -36,7 +36,14 @@ export const approveRelease = (
     const own = planOfRelease(releaseFormat.open(release.snapshot))
     // A release knows who comes when and where, not the words around it.
     const meetings = own.meetings.map(({ startsAt, endsAt, roomId, attend, chair, speak, away }) => ({
-      ...{ ...known, startsAt, endsAt, roomId, attend, chair, speak, away },
+      ...known,
+      startsAt,
+      endsAt,
+      roomId,
+      attend,
+      chair,
+      speak,
+      away,
     }))
     const snapshot = limitedPlan(last.snapshot, { ...own, meetings }, new Set([meetingId]), new Set())
     await withdrawOlder(tx, event.id, meetingId, snapshot)

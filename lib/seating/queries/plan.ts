@@ -95,7 +95,15 @@ async function planDto(
   const shown = participants.filter((person) => attending.has(person.id) || seated.has(person.id))
   const { id, revision, hallId, closed, away, seats, holds, reserves, settings } = plan
   return {
-    ...{ id, revision, hallId, closed, away, seats, holds, reserves, settings },
+    id,
+    revision,
+    hallId,
+    closed,
+    away,
+    seats,
+    holds,
+    reserves,
+    settings,
     cursor,
     hallName: hall.name,
     hallFrom: plan.hallFrom && { planId: plan.hallFrom.planId, title: plan.hallFrom.title },

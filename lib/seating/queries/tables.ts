@@ -28,7 +28,8 @@ export type TablesPage = SeatingPage & {
  * actor may not see it.
  */
 export async function tablesPageFor(actor: Actor, eventId: string, meetingId: string): Promise<TablesPage | null> {
-  const [access, page] = [await eventFor(actor, eventId), await seatingPlanFor(actor, eventId, meetingId)]
+  const access = await eventFor(actor, eventId)
+  const page = await seatingPlanFor(actor, eventId, meetingId)
   if (!access || !page) return null
   const [situation] = page.plan ? await seatingSituations(eventId, meetingId) : []
   if (!situation?.plan || !situation.hall) return { ...page, tables: null }
@@ -44,8 +45,13 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
     tables: {
       settings: plan.tables,
       people: present.map((person) => ({
-        ...{ id: person.id, name: person.name, category: person.category, groupId: person.groupId, rank: person.rank },
-        ...{ leads: isHead(person) || isDeputyHead(person), diet: dietOf.get(person.id) ?? "" },
+        id: person.id,
+        name: person.name,
+        category: person.category,
+        groupId: person.groupId,
+        rank: person.rank,
+        leads: isHead(person) || isDeputyHead(person),
+        diet: dietOf.get(person.id) ?? "",
       })),
       // Nobody sits on a stage at a banquet, so the presidium is included.
       wishes: tableWishes(plan.constraints, hall.geometry, (who) => peopleIn(who, company, true).map(({ id }) => id)),

@@ -26,7 +26,14 @@ async function replaceSession(
   await tx.seatHistory.deleteMany({ where: { term, session, person: { participations: { some: { eventId } } } } })
   await tx.seatHistory.createMany({
     data: seats.map(({ personId, row, rows, groupName, fromCentre }) => ({
-      ...{ personId, term, session, row, rows, groupName, fromCentre, sourcePlanId },
+      personId,
+      term,
+      session,
+      row,
+      rows,
+      groupName,
+      fromCentre,
+      sourcePlanId,
     })),
   })
 }

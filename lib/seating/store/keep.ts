@@ -38,7 +38,9 @@ export async function keepSeats(
   const seat = hall.geometry.seats.find((one) => one.id === first?.to)
   const seats = step.kind === "move" ? step.moves.flatMap(({ from, to }) => [from ?? [], to ?? []].flat()) : []
   return keepStep(tx, actor, {
-    ...{ eventId: event.id, area: "seating", planId: plan.id },
+    eventId: event.id,
+    area: "seating",
+    planId: plan.id,
     words: {
       code: WHOLE_CODES[action] ?? (step.kind === "lock" ? lockCode(step.locked) : moveCode(step.moves)),
       title: opened.subject.title,

@@ -17,7 +17,10 @@ export async function keepPlan(tx: Tx, planId: string): Promise<Omit<KeptPlan, "
   const row = await tx.seatingPlan.findUnique({
     where: { id: planId },
     select: {
-      ...{ hallId: true, hallFromId: true, settings: true, followers: { select: { id: true } } },
+      hallId: true,
+      hallFromId: true,
+      settings: true,
+      followers: { select: { id: true } },
       assignments: { select: { seatId: true, participationId: true, locked: true, reason: true } },
     },
   })

@@ -49,7 +49,8 @@ export function drawnHall(given: HallDescription): { geometry: HallGeometry; ori
   let line = y
   const doors = description.sections.flatMap((section, index) => {
     const top = index === 0 ? y : section.beside ? line : y + SECTION_GAP
-    const [area, shift] = [String(index), section.shift ?? 0]
+    const area = String(index)
+    const shift = section.shift ?? 0
     const placed = placePart({ ...section, id: sectionId(section, index), area }, top, shift)
     if (named)
       sectionMarks.push({ area, name: section.name, ...markPlace(section, placed.seats, { x: shift, y: top }) })
@@ -84,7 +85,9 @@ export function drawnHall(given: HallDescription): { geometry: HallGeometry; ori
 function markPlace(section: HallSection, seats: readonly Seat[], origin: { x: number; y: number }) {
   const free = seats.length > 0 && section.rows.every((row) => row.blocks.every((count) => count === 0))
   if (!free) return { x: origin.x, y: origin.y - 0.7 }
-  let [left, right, top] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY]
+  let left = Number.POSITIVE_INFINITY
+  let right = Number.NEGATIVE_INFINITY
+  let top = Number.POSITIVE_INFINITY
   for (const { x, y } of seats) [left, right, top] = [Math.min(left, x), Math.max(right, x), Math.min(top, y)]
   return { x: (left + right) / 2, y: top - 1.2 }
 }
@@ -105,7 +108,8 @@ function framed(geometry: HallGeometry): { geometry: HallGeometry; right: number
   let half = Math.max(halfWidth(seats), stage ? stage.width / 2 : 0) + MARGIN
   for (const { x, width } of solid) half = Math.max(half, Math.abs(x) + width / 2 + EDGE)
   for (const { x } of doors) half = Math.max(half, Math.abs(x) + 1)
-  let [top, bottom] = [EDGE, geometry.height + 1.6]
+  let top = EDGE
+  let bottom = geometry.height + 1.6
   const room = (y: number, reach: number): void => {
     top = Math.min(top, y - reach)
     bottom = Math.max(bottom, y + reach)

@@ -30,7 +30,8 @@ export function readHours(text: string): Hours | null {
   if (/^(全天|24小时|全日|alwaysopen|24h)$/i.test(text.normalize("NFKC").replace(/\s+/g, "")))
     return { opensAt: 0, closesAt: DAY }
   const span = spanIn(text)
-  const [opensAt, closesAt] = [span ? minutesOf(span.from) : null, span?.to ? minutesOf(span.to) : null]
+  const opensAt = span ? minutesOf(span.from) : null
+  const closesAt = span?.to ? minutesOf(span.to) : null
   return opensAt === null || closesAt === null ? null : { opensAt, closesAt }
 }
 

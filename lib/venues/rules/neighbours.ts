@@ -18,7 +18,8 @@ const isStraight = (seat: Seat): boolean => seat.table === undefined && (seat.an
 function offsets(from: Seat, seat: Seat, direction: Direction): { main: number; cross: number } {
   const sideways = direction === "left" || direction === "right"
   const sign = direction === "left" || direction === "up" ? -1 : 1
-  const [dx, dy] = [seat.x - from.x, seat.y - from.y]
+  const dx = seat.x - from.x
+  const dy = seat.y - from.y
   return { main: sign * (sideways ? dx : dy), cross: Math.abs(sideways ? dy : dx) }
 }
 

@@ -10,7 +10,8 @@ export type Drawing = { ratio: number; natural: number }
 
 export const WHOLE: Part = { left: 0, top: 0, right: 1, bottom: 1 }
 
-const [LEAST, MOST] = [160, 3]
+const LEAST = 160
+const MOST = 3
 const LEAST_FITTED = 120
 const READABLE = 1.1
 /** In frames narrower than this, a wide hall is placed at the top, which leaves room below for the hand. */

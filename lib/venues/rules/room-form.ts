@@ -49,7 +49,8 @@ export const roomTexts = (venueId: string, room: RoomDto | null): RoomTexts => (
   clearAway: String(room?.clearAwayMinutes ?? 15),
 })
 
-const [LONGEST_MARGIN, LONGEST_WAIT] = [600, 240]
+const LONGEST_MARGIN = 600
+const LONGEST_WAIT = 240
 
 function minutes(text: string, most: number): number | null {
   const number = wholeNumber(text.trim())

@@ -25,7 +25,8 @@ export function seatFinder(seats: readonly Seat[]): SeatFinder {
     for (const column of [-1, 0, 1]) {
       for (const row of [-1, 0, 1]) {
         for (const seat of cells.get(key(x + column, y + row)) ?? []) {
-          const [across, along] = [Math.abs(seat.x - x), Math.abs(seat.y - y)]
+          const across = Math.abs(seat.x - x)
+          const along = Math.abs(seat.y - y)
           const way = Math.max(across, along)
           if (way <= REACH && (!best || way < best.way)) best = { seat, way }
         }
@@ -34,8 +35,10 @@ export function seatFinder(seats: readonly Seat[]): SeatFinder {
     return best?.seat ?? null
   }
   const within = (a: Point, b: Point): Seat[] => {
-    const [left, right] = [Math.min(a.x, b.x), Math.max(a.x, b.x)]
-    const [top, bottom] = [Math.min(a.y, b.y), Math.max(a.y, b.y)]
+    const left = Math.min(a.x, b.x)
+    const right = Math.max(a.x, b.x)
+    const top = Math.min(a.y, b.y)
+    const bottom = Math.max(a.y, b.y)
     return seats.filter(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom)
   }
   return { at, within }

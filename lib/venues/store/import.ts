@@ -23,7 +23,9 @@ async function readFile(bytes: Uint8Array, name: string, choices: MappingChoices
 }
 
 async function planFor(tx: Tx, file: RoomsFile): Promise<RoomsImportPlan> {
-  const [venues, rooms, travel] = [await tx.venue.findMany(), await plainRooms(tx), await plainTravel(tx)]
+  const venues = await tx.venue.findMany()
+  const rooms = await plainRooms(tx)
+  const travel = await plainTravel(tx)
   return planRoomsImport(file, { venues, rooms, travel })
 }
 
@@ -116,7 +118,8 @@ async function writePlan(
     done.rooms++
   }
   for (const { from, to, minutes, change } of plan.travel) {
-    const [start, end] = [venues.get(from), venues.get(to)]
+    const start = venues.get(from)
+    const end = venues.get(to)
     if (change === "unchanged" || !start || !end) continue
     await writeTravel(tx, actor, start, end, minutes)
     done.travel++

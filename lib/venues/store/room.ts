@@ -65,11 +65,9 @@ export async function writeRoom(
 ): Promise<Outcome<{ id: string }, RoomRefusal>> {
   if (!hoursAreRight(ask)) return refuse({ code: "room_hours_wrong" })
   const { id, venueId, name } = ask
-  const [venue, before, same] = [
-    await tx.venue.findUnique({ where: { id: venueId } }),
-    id === undefined ? null : await tx.room.findUnique({ where: { id } }),
-    await tx.room.findUnique({ where: { venueId_name: { venueId, name } } }),
-  ]
+  const venue = await tx.venue.findUnique({ where: { id: venueId } })
+  const before = id === undefined ? null : await tx.room.findUnique({ where: { id } })
+  const same = await tx.room.findUnique({ where: { venueId_name: { venueId, name } } })
   if (!venue) return refuse({ code: "no_such_venue" })
   if (id !== undefined && !before) return refuse({ code: "no_such_room" })
   if (same && same.id !== id) return refuse({ code: "room_name_taken", name })

@@ -58,19 +58,29 @@ export const dragFrames = (page: Page, seconds: number): Promise<{ frames: numbe
           reject(new Error("no board"))
           return
         }
-        const [start, area] = [block.getBoundingClientRect(), board.getBoundingClientRect()]
-        const [x, y] = [start.left + 20, start.top + 10]
+        const start = block.getBoundingClientRect()
+        const area = board.getBoundingClientRect()
+        const x = start.left + 20
+        const y = start.top + 10
         const pointer = (type: string, clientX: number, clientY: number) =>
           block.dispatchEvent(
             new PointerEvent(type, {
-              ...{ pointerId: 1, pointerType: "mouse", isPrimary: true, bubbles: true, cancelable: true },
-              ...{ button: 0, buttons: 1, clientX, clientY },
+              pointerId: 1,
+              pointerType: "mouse",
+              isPrimary: true,
+              bubbles: true,
+              cancelable: true,
+              button: 0,
+              buttons: 1,
+              clientX,
+              clientY,
             }),
           )
         const root = board.closest<HTMLElement>("[data-hand-root]")
         if (root) root.setPointerCapture = () => undefined
         const frames: number[] = []
-        let [slowest, moves] = [0, 0]
+        let slowest = 0
+        let moves = 0
         const step = (now: number) => {
           frames.push(now)
           const passed = (now - (frames[0] ?? now)) / 1000

@@ -12,7 +12,10 @@ export const stage = (): Promise<Prepared<string>> =>
   prepared(async (administrator) => {
     const { id: eventId } = await db().event.create({
       data: {
-        ...{ title: "一周会议", shortTitle: "一周", startsOn: "2027-01-12", endsOn: "2027-01-18" },
+        title: "一周会议",
+        shortTitle: "一周",
+        startsOn: "2027-01-12",
+        endsOn: "2027-01-18",
         zone: "Asia/Shanghai",
         members: { create: { userId: administrator.id } },
       },
@@ -29,8 +32,12 @@ async function makeRooms(): Promise<void> {
   await db().venue.createMany({ data: numbers(4).map((index) => ({ id: `venue-${index}`, name: `场馆${index + 1}` })) })
   await db().room.createMany({
     data: numbers(ROOMS).map((index) => ({
-      ...{ id: `room-${index}`, venueId: `venue-${index % 4}`, name: `第${index + 1}会议室` },
-      ...{ layouts: [{ layout: "回形", capacity: 20 + (index % 5) * 20 }], setUpMinutes: 15, clearAwayMinutes: 15 },
+      id: `room-${index}`,
+      venueId: `venue-${index % 4}`,
+      name: `第${index + 1}会议室`,
+      layouts: [{ layout: "回形", capacity: 20 + (index % 5) * 20 }],
+      setUpMinutes: 15,
+      clearAwayMinutes: 15,
     })),
   })
 }
@@ -43,9 +50,15 @@ async function makeMeetings(eventId: string): Promise<void> {
     const from =
       FIRST + day * 1440 * MINUTE + (turn < ROOMS ? 8.5 * 60 + (turn % 4) * 15 : 14 * 60 + (turn % 6) * 10) * MINUTE
     return {
-      ...{ id: `m-${index}`, eventId, title: `第${(turn % GROUPS) + 1}代表团审议（${index + 1}）`, kind: "DELEGATION" },
-      ...{ roomId: `room-${turn % ROOMS}`, startsAt: new Date(from), endsAt: new Date(from + 100 * MINUTE) },
-      ...{ scopeText: `第${(turn % GROUPS) + 1}代表团`, position: index },
+      id: `m-${index}`,
+      eventId,
+      title: `第${(turn % GROUPS) + 1}代表团审议（${index + 1}）`,
+      kind: "DELEGATION",
+      roomId: `room-${turn % ROOMS}`,
+      startsAt: new Date(from),
+      endsAt: new Date(from + 100 * MINUTE),
+      scopeText: `第${(turn % GROUPS) + 1}代表团`,
+      position: index,
     }
   })
   await db().meeting.createMany({ data: rows })

@@ -5,7 +5,11 @@ import { at, meeting, person, planOf, room } from "../../rules/occupancy/plans"
 import { randomOf } from "../../support/random"
 import type { BenchLine } from "../line"
 
-const [ROOMS, MEETINGS, PEOPLE, DAYS, EACH] = [60, 600, 400, 7, 8]
+const ROOMS = 60
+const MEETINGS = 600
+const PEOPLE = 400
+const DAYS = 7
+const EACH = 8
 /** Rounds short enough to run through without other work in between. */
 const PLACES = 400
 const RUNS = 60
@@ -44,7 +48,10 @@ export function oneEditLine(): BenchLine {
     best = Math.min(best, performance.now() - before)
   }
   return {
-    ...{ name: "one meeting judged at one place", value: (best / PLACES) * 1000, unit: "µs", limit: 50 },
+    name: "one meeting judged at one place",
+    value: (best / PLACES) * 1000,
+    unit: "µs",
+    limit: 50,
     note: `60 rooms × 7 days × 600 meetings; ${(found / PLACES).toFixed(1)} findings each`,
   }
 }

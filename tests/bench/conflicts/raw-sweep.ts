@@ -29,7 +29,8 @@ function raw(seed: number): Raw {
 /** From plain unsorted lists to every pair of meetings that want the same person at once. */
 function sweep({ from, to, people }: Raw): number {
   const order = Int32Array.from(from.keys()).sort((x, y) => (from[x] as number) - (from[y] as number))
-  const [start, end] = [order.map((at) => from[at] as number), order.map((at) => to[at] as number)]
+  const start = order.map((at) => from[at] as number)
+  const end = order.map((at) => to[at] as number)
   const lines = timelines(
     Array.from(order, (at) => people[at] as Int32Array),
     end,
@@ -68,15 +69,23 @@ function best(runs: number, work: () => number): { ms: number; value: number } {
 /** 20,000 meetings × 8 people: every pair that clashes, by the sweep and by interval trees in the same process. */
 export function rawLines(): BenchLine[] {
   const input = raw(1)
-  const [mine, trees] = [best(RUNS, () => sweep(input)), best(BASELINE_RUNS, () => byTrees(input))]
+  const mine = best(RUNS, () => sweep(input))
+  const trees = best(BASELINE_RUNS, () => byTrees(input))
   if (mine.value !== trees.value) throw new Error(`the sweep finds ${mine.value} pairs, the trees ${trees.value}`)
   return [
     {
-      ...{ name: "clashes of 20,000 meetings × 8 people", value: mine.ms, unit: "ms", limit: 60 },
+      name: "clashes of 20,000 meetings × 8 people",
+      value: mine.ms,
+      unit: "ms",
+      limit: 60,
       note: `${mine.value} pairs; interval trees ${trees.ms.toFixed(0)} ms`,
     },
     {
-      ...{ name: "… times faster than interval trees", value: trees.ms / mine.ms, unit: "×", limit: 10, least: true },
+      name: "… times faster than interval trees",
+      value: trees.ms / mine.ms,
+      unit: "×",
+      limit: 10,
+      least: true,
     },
   ]
 }

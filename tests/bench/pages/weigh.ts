@@ -24,7 +24,8 @@ const once = (url: string, cookie: string): Promise<Weighed> =>
       .end()
   })
 
-const [WARM_UP, TIMES] = [2, 7]
+const WARM_UP = 2
+const TIMES = 7
 
 /** The medians of several answers, after the server has been asked for this address before. */
 export async function weigh(url: string, cookie: string): Promise<Weighed> {

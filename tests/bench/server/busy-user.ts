@@ -34,7 +34,8 @@ export async function busyUser(origin: string, { eventId, seated, cookie }: Stag
     const { status, refused } = await postAction({ origin, cookie }, action, page, input, sheet)
     return refused ? `${status} ${refused}` : `${status}`
   }
-  const [people, grid] = [await rosterFile(5000), await gridFile(480, 20)]
+  const people = await rosterFile(5000)
+  const grid = await gridFile(480, 20)
   const table = JSON.stringify({
     name: "错误",
     columns: Array.from({ length: 10 }, (_, n) => ({ header: `列${n}` })),

@@ -52,7 +52,8 @@ export async function drag(
   to: string,
   meanwhile: () => Promise<void> = async () => undefined,
 ): Promise<void> {
-  const [a, b] = [await spot(page, from), await spot(page, to)]
+  const a = await spot(page, from)
+  const b = await spot(page, to)
   await page.mouse.move(a.x, a.y)
   await page.mouse.down()
   await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2, { steps: 3 })

@@ -109,7 +109,8 @@ describe("what the proxy says of every page", () => {
   it.each(["/events", "/sign-in", "/p/x", "/door/x", "/claim", "/-"])(
     "%s has a policy for its scripts",
     async (path) => {
-      const [policy, other] = [policyOf(await visit(path)), policyOf(await visit(path))]
+      const policy = policyOf(await visit(path))
+      const other = policyOf(await visit(path))
       expect(policy).toMatch(/script-src 'self' 'nonce-[\w+/]{22}==' 'sha256-[\w+/]{43}=';/)
       expect(policy).not.toBe(other)
       expect(/script-src[^;]*/.exec(policy)?.[0]).not.toContain("unsafe")

@@ -10,7 +10,8 @@ import { randomOf } from "@/tests/support/random"
 import { at, meeting, planOf } from "../occupancy/plans"
 
 const DAY = "2027-01-12"
-const [FIRST, LAST] = [540, 630]
+const FIRST = 540
+const LAST = 630
 const STARTS = [540, 555, 570, 585, 600]
 
 /** Up to five half hours between nine and half past ten, in three rooms, with shared people and orders said by hand. */
@@ -40,8 +41,11 @@ const choices = (from: readonly MeetingPlan[], count: number): MeetingPlan[][] =
     : from.flatMap((one, index) => choices(from.slice(index + 1), count - 1).map((rest) => [one, ...rest]))
 
 const whereItIs = ({ id, from, to, roomId, revision }: MeetingPlan): ProposedMove => ({
-  ...{ meetingId: id, revision, roomId },
-  ...{ from: from ?? 0, to: to ?? 0 },
+  meetingId: id,
+  revision,
+  roomId,
+  from: from ?? 0,
+  to: to ?? 0,
 })
 
 /** Tries every place of every choice of meetings: the fewest that have to move, and how many of them change rooms. */
@@ -91,8 +95,13 @@ test("moves as few meetings and changes as few rooms as trying everything finds"
     const allowed = new Set(before.filter((one) => !blocksPublishing(one)).map((one) => one.id))
     const left = (after: ConflictPlan) => findConflicts(after, undefined, false).filter((one) => !allowed.has(one.id))
     const wishes = {
-      ...{ movable: plan.meetings.map(({ id }) => id), days: [DAY], dayFrom: FIRST, dayTo: LAST },
-      ...{ rooms: plan.rooms.map(({ id }) => id), keepOrder: false, keepMeals: true },
+      movable: plan.meetings.map(({ id }) => id),
+      days: [DAY],
+      dayFrom: FIRST,
+      dayTo: LAST,
+      rooms: plan.rooms.map(({ id }) => id),
+      keepOrder: false,
+      keepMeals: true,
     }
     const found = rearrange({ plan, wishes, allowed })
     const best = triedAll(plan, (after) => left(after).length === 0)

@@ -10,10 +10,19 @@ import { at, meeting, planOf, ZONE } from "../occupancy/plans"
 import { samplePlan } from "../occupancy/sample"
 
 const form = (plan: ConflictPlan, more: Partial<ArrangeForm>): ArrangeForm => ({
-  ...{ what: "repair", chosen: [], loss: { roomId: "", day: "", from: "", to: "" }, ...usualFor("repair") },
-  ...{ days: ["2027-01-12", "2027-01-13", "2027-01-14", "2027-01-15"], dayFrom: 480, dayTo: 1230 },
-  ...{ rooms: plan.rooms.map(({ id }) => id), breakMinutes: 10 },
-  ...{ keepOrder: true, sameVenue: true, keepMeals: true, compact: false },
+  what: "repair",
+  chosen: [],
+  loss: { roomId: "", day: "", from: "", to: "" },
+  ...usualFor("repair"),
+  days: ["2027-01-12", "2027-01-13", "2027-01-14", "2027-01-15"],
+  dayFrom: 480,
+  dayTo: 1230,
+  rooms: plan.rooms.map(({ id }) => id),
+  breakMinutes: 10,
+  keepOrder: true,
+  sameVenue: true,
+  keepMeals: true,
+  compact: false,
   ...more,
 })
 const askOf = (plan: ConflictPlan, more: Partial<ArrangeForm> = {}) =>

@@ -94,7 +94,12 @@ test("a plan to repair: only what lost its place moves, when there is room for i
     meetings,
     real: {
       ...realProblem(1, 4).real,
-      ...{ pinned: [false, false, false, false], now, order: [], related: [], busy: [], group: [-1, -1, -1, -1] },
+      pinned: [false, false, false, false],
+      now,
+      order: [],
+      related: [],
+      busy: [],
+      group: [-1, -1, -1, -1],
       roomGap: meetings.map(() => ({ before: 0, after: 0 })),
       // The first room cannot be had for the first three grains.
       allowedStarts: meetings.map(() => [without, all, all]),

@@ -119,7 +119,9 @@ describe("what is kept", () => {
     const rooms = plan.rooms.filter(({ id }) => id === "A")
     const only = { ...plan, rooms, meetings: plan.meetings.slice(0, 1) }
     expect(moved(only, closed("A", at("00:00"), at("23:59")))).toEqual({
-      ...{ ok: false, reason: "nowhere", meetingIds: ["1"] },
+      ok: false,
+      reason: "nowhere",
+      meetingIds: ["1"],
     })
   })
 })

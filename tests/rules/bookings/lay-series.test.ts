@@ -14,17 +14,41 @@ const ZONE = "Asia/Shanghai"
 const at = (wall: string): number => atWall(wall, ZONE)?.at ?? 0
 
 const room = (id: string, more: Partial<RoomFacts> = {}): RoomFacts => ({
-  ...{ id, venueId: "v", title: id, opensAt: 420, closesAt: 1320, openDays: "ALL", setUpMinutes: 0 },
-  ...{ clearAwayMinutes: 0, bookable: true, needsApproval: false, keeperId: null, freeAfterMinutes: 0 },
-  ...{ revision: 0, ...more },
+  id,
+  venueId: "v",
+  title: id,
+  opensAt: 420,
+  closesAt: 1320,
+  openDays: "ALL",
+  setUpMinutes: 0,
+  clearAwayMinutes: 0,
+  bookable: true,
+  needsApproval: false,
+  keeperId: null,
+  freeAfterMinutes: 0,
+  revision: 0,
+  ...more,
 })
 const hold = (roomId: string, from: string, to: string, more: Partial<Standing> = {}): Standing => ({
-  ...{ id: from, roomId, from: at(from), to: at(to), cause: "BOOKING", causeId: from, title: `占${from}` },
-  ...{ confidential: false, exclusive: true, eventId: null, createdById: "", ...more },
+  id: from,
+  roomId,
+  from: at(from),
+  to: at(to),
+  cause: "BOOKING",
+  causeId: from,
+  title: `占${from}`,
+  confidential: false,
+  exclusive: true,
+  eventId: null,
+  createdById: "",
+  ...more,
 })
 const world = (rooms: RoomFacts[], holds: Standing[]): SeriesWorld => ({
-  ...{ rooms: new Map(rooms.map((one) => [one.id, one])), standing: byRoom(holds), zone: ZONE },
-  ...{ ownDays: {}, now: at("2027-01-01T00:00") },
+  rooms: new Map(rooms.map((one) => [one.id, one])),
+  standing: byRoom(holds),
+  zone: ZONE,
+  ownDays: {},
+  now: at("2027-01-01T00:00"),
 })
 
 const A = room("A")
@@ -70,7 +94,9 @@ test("back-to-back is no clash, a minute of margin is", () => {
   expect(shown(world([A], holds()))).toHaveLength(4)
   const slow = room("A", { setUpMinutes: 1 })
   expect(shown(world([slow], holds()), [], slow)).toEqual({
-    ...{ code: "occurrences_undecided", count: 1, first: "2027-01-12 09:00" },
+    code: "occurrences_undecided",
+    count: 1,
+    first: "2027-01-12 09:00",
   })
 })
 
@@ -83,7 +109,12 @@ test("each clash wants its own choice: skip, move, keep; nothing happens silentl
   const skip: OccurrenceChoice = { recurrenceId: "2027-01-12T09:00", choice: "skip" }
   const keep: OccurrenceChoice = { recurrenceId: "2027-01-26T09:00", choice: "keep" }
   const move: OccurrenceChoice = {
-    ...{ recurrenceId: "2027-01-19T09:00", choice: "move", day: "2027-01-20", from: "14:00", to: "15:00", roomId: "B" },
+    recurrenceId: "2027-01-19T09:00",
+    choice: "move",
+    day: "2027-01-20",
+    from: "14:00",
+    to: "15:00",
+    roomId: "B",
   }
   expect(shown(world([A, B], holds()))).toMatchObject({ count: 3, first: "2027-01-12 09:00" })
   expect(shown(world([A, B], holds()), [skip, keep])).toMatchObject({ count: 1, first: "2027-01-19 09:00" })
@@ -95,7 +126,11 @@ test("each clash wants its own choice: skip, move, keep; nothing happens silentl
   ])
   const blocked = [...holds(), hold("B", "2027-01-20T14:30", "2027-01-20T16:00", { title: "外事", confidential: true })]
   expect(shown(world([A, B], blocked), [keep, move, skip])).toEqual({
-    ...{ code: "room_taken", room: "B", by: "保密事项", from: "2027-01-20 14:30", until: "2027-01-20 16:00" },
+    code: "room_taken",
+    room: "B",
+    by: "保密事项",
+    from: "2027-01-20 14:30",
+    until: "2027-01-20 16:00",
   })
   expect(shown(world([A], holds()), [{ ...move, roomId: "nowhere" } as OccurrenceChoice])).toEqual({
     code: "no_such_room",
@@ -106,16 +141,24 @@ test("a choice for a clash that is gone does no harm; one for a time the rule ha
   const keep: OccurrenceChoice = { recurrenceId: "2027-01-26T09:00", choice: "keep" }
   expect(shown(world([A], []), [keep])).toContain("01-26 A 01-26T09:00")
   expect(shown(world([A], []), [{ recurrenceId: "2027-01-27T09:00", choice: "skip" }])).toEqual({
-    ...{ code: "no_such_occurrence", when: "2027-01-27 09:00" },
+    code: "no_such_occurrence",
+    when: "2027-01-27 09:00",
   })
 })
 
 test("two occurrences moved to one place: the second is told of the first", () => {
   const move = (recurrenceId: string): OccurrenceChoice => ({
-    ...{ recurrenceId, choice: "move", day: "2027-01-13", from: "14:00", to: "15:00", roomId: "B" },
+    recurrenceId,
+    choice: "move",
+    day: "2027-01-13",
+    from: "14:00",
+    to: "15:00",
+    roomId: "B",
   })
   expect(shown(world([A, B], []), [move("2027-01-12T09:00"), move("2027-01-19T09:00")])).toMatchObject({
-    ...{ code: "room_taken", by: "例会", room: "B" },
+    code: "room_taken",
+    by: "例会",
+    room: "B",
   })
 })
 

@@ -120,7 +120,8 @@ describe("a chart on one page", () => {
   })
 
   it("seen from the stage is turned: what was left in front is right behind", () => {
-    const [hall, stage] = [chart(paper(6, smallHall)), chart(paper(6, smallHall), { view: "stage" })]
+    const hall = chart(paper(6, smallHall))
+    const stage = chart(paper(6, smallHall), { view: "stage" })
     const first = hall.seats[0]
     const same = stage.seats.find((_, index) => index === 0)
     expect((first?.x ?? 0) + (first?.w ?? 0) / 2).toBeCloseTo(stage.width - (same?.x ?? 0) - (same?.w ?? 0) / 2, 0)

@@ -163,7 +163,8 @@ describe("a chart uses its sheet", () => {
       expect(size.w * size.h).toBeGreaterThan(0.84 * 0.54)
       const over = seats.flatMap((one, index) =>
         seats.slice(index + 1).filter((two) => {
-          const [across, down] = [Math.abs(one.x - two.x), Math.abs(one.y - two.y)]
+          const across = Math.abs(one.x - two.x)
+          const down = Math.abs(one.y - two.y)
           return across < size.w - 0.02 && down < size.h - 0.02
         }),
       )

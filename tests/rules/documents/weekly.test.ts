@@ -152,7 +152,8 @@ describe("what stands in the list", () => {
   })
 
   test("a plan that is not published makes it a draft, on every page", () => {
-    const [own, planned] = [item("2027-01-12", "09:00", "10:00"), item("2027-01-12", "14:00", "15:00", { draft: true })]
+    const own = item("2027-01-12", "09:00", "10:00")
+    const planned = item("2027-01-12", "14:00", "15:00", { draft: true })
     expect(weeklyDocument([own], paper()).head.draft).toBe("")
     expect(weeklyDocument([own, planned], paper()).head.draft).toBe("草稿")
   })

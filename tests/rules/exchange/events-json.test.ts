@@ -17,7 +17,11 @@ test.each<[string, unknown, string[]]>([
       count: 1,
       results: [
         {
-          ...{ id: "7", title: "专题会", roomFullname: "三楼", room: "301", location: "办公楼" },
+          id: "7",
+          title: "专题会",
+          roomFullname: "三楼",
+          room: "301",
+          location: "办公楼",
           startDate: { date: "2026-03-10", time: "09:00:00", tz: "Asia/Shanghai" },
           endDate: { date: "2026-03-10", time: "10:30:00", tz: "Asia/Shanghai" },
         },
@@ -32,12 +36,17 @@ test.each<[string, unknown, string[]]>([
         "7": {
           "20260310": {
             s1: {
-              ...{ title: "上午", id: "s1", room: "甲厅" },
+              title: "上午",
+              id: "s1",
+              room: "甲厅",
               startDate: { date: "2026-03-10", time: "09:00:00", tz: "Europe/Zurich" },
               endDate: { date: "2026-03-10", time: "12:00:00", tz: "Europe/Zurich" },
               entries: {
                 c1: {
-                  ...{ title: "报告一", id: "c1", room: "甲厅", duration: 30 },
+                  title: "报告一",
+                  id: "c1",
+                  room: "甲厅",
+                  duration: 30,
                   startDate: { date: "2026-03-10", time: "09:00:00", tz: "Europe/Zurich" },
                   presenters: [{ name: "王伟", email: "" }],
                 },
@@ -81,7 +90,9 @@ test.each<[string, unknown, string[]]>([
     {
       results: [
         {
-          ...{ code: "ABC", title: "开场", speakers: [{ code: "X1", name: "李四" }] },
+          code: "ABC",
+          title: "开场",
+          speakers: [{ code: "X1", name: "李四" }],
           slot: { start: "2026-03-10T09:00:00+08:00", end: "2026-03-10T09:30:00+08:00", room: { en: "Main hall" } },
         },
       ],
@@ -94,7 +105,10 @@ test.each<[string, unknown, string[]]>([
       summary: "办公室",
       items: [
         {
-          ...{ iCalUID: "a@google", summary: "例会", location: "三楼", recurrence: ["RRULE:FREQ=WEEKLY;COUNT=2"] },
+          iCalUID: "a@google",
+          summary: "例会",
+          location: "三楼",
+          recurrence: ["RRULE:FREQ=WEEKLY;COUNT=2"],
           start: { dateTime: "2026-03-10T09:00:00+08:00", timeZone: "Asia/Shanghai" },
           end: { dateTime: "2026-03-10T10:00:00+08:00", timeZone: "Asia/Shanghai" },
           attendees: [
@@ -119,7 +133,10 @@ test.each<[string, unknown, string[]]>([
     {
       value: [
         {
-          ...{ id: "x", subject: "碰头会", showAs: "busy", location: { displayName: "第一会议室; 第二会议室" } },
+          id: "x",
+          subject: "碰头会",
+          showAs: "busy",
+          location: { displayName: "第一会议室; 第二会议室" },
           start: { dateTime: "2026-03-10T01:00:00.0000000", timeZone: "UTC" },
           end: { dateTime: "2026-03-10T02:00:00.0000000", timeZone: "UTC" },
           organizer: { emailAddress: { name: "王伟", address: "w@x" } },
@@ -137,7 +154,9 @@ test.each<[string, unknown, string[]]>([
       data: {
         items: [
           {
-            ...{ event_id: "x", summary: "周会", location: { name: "三楼" } },
+            event_id: "x",
+            summary: "周会",
+            location: { name: "三楼" },
             start_time: { timestamp: "1773104400", timezone: "Asia/Shanghai" },
             end_time: { timestamp: "1773108000", timezone: "Asia/Shanghai" },
           },

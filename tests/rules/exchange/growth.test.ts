@@ -13,9 +13,14 @@ import { randomOf } from "@/tests/support/random"
 import { room } from "../occupancy/plans"
 
 const context = {
-  ...{ zone: "Asia/Shanghai", startsOn: null, endsOn: null, today: "2027-02-20" },
-  ...{ rooms: [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" })] },
-  ...{ roster: { groups: [], participants: [] }, knownCodes: [], kindNames: {} },
+  zone: "Asia/Shanghai",
+  startsOn: null,
+  endsOn: null,
+  today: "2027-02-20",
+  rooms: [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" })],
+  roster: { groups: [], participants: [] },
+  knownCodes: [],
+  kindNames: {},
 }
 const people = (tables: Table[]) =>
   planImport(
@@ -65,7 +70,8 @@ function lengthened(rows: readonly string[], seed: number): (size: number) => Ta
   const columns = rows[at]?.split("|").length ?? 1
   const place = random(columns + 1)
   const sign = SIGNS[random(SIGNS.length)] ?? " "
-  const [before, behind] = [random(2) === 0, random(2) === 0]
+  const before = random(2) === 0
+  const behind = random(2) === 0
   return (size) => {
     const run = sign.repeat(size / sign.length)
     const cellOf = (text: string, row: number, column: number): Cell => {

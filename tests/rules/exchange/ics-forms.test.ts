@@ -81,7 +81,9 @@ describe("recurring meetings", () => {
   const series = (...more: string[]) => entry("UID:m", ...MONDAY, ...more)
   const change = (...more: string[]) =>
     entry("UID:m", "SUMMARY:改", ...at("20260310T150000", "20260310T160000"), ...more)
-  const [first, second, third] = ["0302 0900 例会", "0309 0900 例会", "0316 0900 例会"]
+  const first = "0302 0900 例会"
+  const second = "0309 0900 例会"
+  const third = "0316 0900 例会"
   const WEEKLY = "RRULE:FREQ=WEEKLY;COUNT=3"
 
   test.each<[string, string[], string[]]>([

@@ -28,16 +28,14 @@ describe("frab XML", () => {
     expect(programme.meetings).toMatchObject(
       [
         {
-          ...{
-            id: `${GUID}1`,
-            code: "1",
-            line: 7,
-            title: "预备会议",
-            kind: "预备会议",
-            note: "一、选举",
-            to: 30052410,
-          },
-          ...{ room: "人民会堂·大礼堂" },
+          id: `${GUID}1`,
+          code: "1",
+          line: 7,
+          title: "预备会议",
+          kind: "预备会议",
+          note: "一、选举",
+          to: 30052410,
+          room: "人民会堂·大礼堂",
           people: [{ id: "7", name: "王伟", role: "SPEAK", optional: false }],
         },
       ].map((one) => ({
@@ -116,9 +114,23 @@ test("a date without a clock stands beside the start; an event that cannot be re
 })
 
 const jsonEvent = (more: Record<string, unknown> = {}) => ({
-  ...{ id: 1, guid: `${GUID}1`, date: "2027-01-12T08:30:00+08:00", start: "08:30", duration: "01:00", room: "大礼堂" },
-  ...{ title: "预备会议", subtitle: "", type: "预备会议", track: "", language: "zh", abstract: "", description: "" },
-  ...{ slug: "a", url: "https://example.org/a", links: [], persons: [{ id: 7, public_name: "王伟" }] },
+  id: 1,
+  guid: `${GUID}1`,
+  date: "2027-01-12T08:30:00+08:00",
+  start: "08:30",
+  duration: "01:00",
+  room: "大礼堂",
+  title: "预备会议",
+  subtitle: "",
+  type: "预备会议",
+  track: "",
+  language: "zh",
+  abstract: "",
+  description: "",
+  slug: "a",
+  url: "https://example.org/a",
+  links: [],
+  persons: [{ id: 7, public_name: "王伟" }],
   ...more,
 })
 const json = (...events: unknown[]): string =>
@@ -127,16 +139,19 @@ const json = (...events: unknown[]): string =>
       schedule: {
         version: "1",
         conference: {
-          ...{ acronym: "hui-2027", title: "县人代会", start: "2027-01-12", end: "2027-01-12", daysCount: 1 },
-          ...{ timeslot_duration: "00:05", time_zone_name: "Asia/Shanghai" },
+          acronym: "hui-2027",
+          title: "县人代会",
+          start: "2027-01-12",
+          end: "2027-01-12",
+          daysCount: 1,
+          timeslot_duration: "00:05",
+          time_zone_name: "Asia/Shanghai",
           days: [
             {
-              ...{
-                index: 1,
-                date: "2027-01-12",
-                day_start: "2027-01-12T06:00:00+08:00",
-                day_end: "2027-01-13T06:00:00+08:00",
-              },
+              index: 1,
+              date: "2027-01-12",
+              day_start: "2027-01-12T06:00:00+08:00",
+              day_end: "2027-01-13T06:00:00+08:00",
               rooms: { 大礼堂: events },
             },
           ],

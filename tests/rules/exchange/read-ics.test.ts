@@ -95,40 +95,36 @@ describe("what an entry says", () => {
     const title = "县人大常委会主任会议，研究议程、日程（第十次）"
     const octets = new TextEncoder().encode(`SUMMARY:${title}`)
     const folded = [...octets].flatMap((octet, at) => (at > 0 && at % 20 === 0 ? [13, 10, 32, octet] : [octet]))
-    const [head, tail] = [
-      "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:a\r\nDTSTART:20270112T003000Z\r\nDURATION:PT1H\r\n",
-      [
-        "",
-        "LOCATION:云溪宾馆·第一会议室",
-        "DESCRIPTION:一、审议\\n二、其他\\, 未定\\; 完",
-        'ATTENDEE;CN="王, 伟";ROLE=CHAIR:mailto:Wang@Example.org',
-        "ATTENDEE;CN=李四;ROLE=OPT-PARTICIPANT:mailto:li@example.org",
-        "ATTENDEE;PARTSTAT=DECLINED;CN=赵六:mailto:zhao@example.org",
-        "ATTENDEE;CUTYPE=ROOM;CN=三楼:mailto:room@example.org",
-        "SEQUENCE:3",
-        "STATUS:CANCELLED",
-        "BEGIN:VALARM",
-        "TRIGGER:-PT15M",
-        "DESCRIPTION:别忘了",
-        "END:VALARM",
-        "END:VEVENT",
-        "END:VCALENDAR",
-      ].join("\n"),
-    ]
+    const head = "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:a\r\nDTSTART:20270112T003000Z\r\nDURATION:PT1H\r\n"
+    const tail = [
+      "",
+      "LOCATION:云溪宾馆·第一会议室",
+      "DESCRIPTION:一、审议\\n二、其他\\, 未定\\; 完",
+      'ATTENDEE;CN="王, 伟";ROLE=CHAIR:mailto:Wang@Example.org',
+      "ATTENDEE;CN=李四;ROLE=OPT-PARTICIPANT:mailto:li@example.org",
+      "ATTENDEE;PARTSTAT=DECLINED;CN=赵六:mailto:zhao@example.org",
+      "ATTENDEE;CUTYPE=ROOM;CN=三楼:mailto:room@example.org",
+      "SEQUENCE:3",
+      "STATUS:CANCELLED",
+      "BEGIN:VALARM",
+      "TRIGGER:-PT15M",
+      "DESCRIPTION:别忘了",
+      "END:VALARM",
+      "END:VEVENT",
+      "END:VCALENDAR",
+    ].join("\n")
     const text = new TextEncoder()
     const bytes = Uint8Array.from([...text.encode(head), ...folded, ...text.encode(tail)])
     const { programme, faults } = readProgramme(bytes, ASK)
     expect(faults).toEqual([])
     expect(programme.meetings).toMatchObject([
       {
-        ...{
-          id: "a",
-          title,
-          room: "云溪宾馆·第一会议室",
-          note: "一、审议\n二、其他, 未定; 完",
-          sequence: 3,
-          cancelled: true,
-        },
+        id: "a",
+        title,
+        room: "云溪宾馆·第一会议室",
+        note: "一、审议\n二、其他, 未定; 完",
+        sequence: 3,
+        cancelled: true,
         people: [
           { id: "wang@example.org", name: "王, 伟", role: "CHAIR", optional: false },
           { id: "li@example.org", name: "李四", role: "ATTEND", optional: true },

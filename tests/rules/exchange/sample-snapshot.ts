@@ -5,8 +5,13 @@ import type { MeetingPlan } from "@/lib/meetings/schema"
 import { samplePlan } from "../occupancy/sample"
 
 export const EVENT = {
-  ...{ id: "e", title: "县第十八届人民代表大会第二次会议", shortTitle: "县人大二次会议", draftRevision: 1 },
-  ...{ startsOn: "2027-01-12", endsOn: "2027-01-15", zone: "Asia/Shanghai" },
+  id: "e",
+  title: "县第十八届人民代表大会第二次会议",
+  shortTitle: "县人大二次会议",
+  draftRevision: 1,
+  startsOn: "2027-01-12",
+  endsOn: "2027-01-15",
+  zone: "Asia/Shanghai",
 }
 
 /** A UUID for a number, so that exported ids look like those of the database. */
@@ -34,7 +39,13 @@ export async function sampleSnapshot() {
   const event = { ...EVENT, settings: eventSettings.parse({}) }
   const snapshot: PlanSnapshot = buildSnapshot({
     presence: new Map(),
-    ...{ event, groups: [], people: plan.participants, rooms, halls: [], meetings, plans: [] },
+    event,
+    groups: [],
+    people: plan.participants,
+    rooms,
+    halls: [],
+    meetings,
+    plans: [],
   })
   return { snapshot, meetings, rooms: plan.rooms, participants: plan.participants }
 }

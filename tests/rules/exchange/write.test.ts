@@ -85,20 +85,16 @@ describe("what goes out", () => {
 
 describe("calendars by RFC 5545 and 7986", () => {
   const entry = {
-    ...{
-      uid: "a",
-      sequence: 4,
-      stamp: STAMP,
-      start: new Date("2027-01-12T00:30:00Z"),
-      end: new Date("2027-01-12T01:30:00Z"),
-    },
-    ...{
-      title: `${"关于预算执行情况的报告𠮷🏛".repeat(9)}`,
-      place: "人民会堂",
-      text: "一\n二\u0007",
-      kind: "全体会议",
-      cancelled: true,
-    },
+    uid: "a",
+    sequence: 4,
+    stamp: STAMP,
+    start: new Date("2027-01-12T00:30:00Z"),
+    end: new Date("2027-01-12T01:30:00Z"),
+    title: `${"关于预算执行情况的报告𠮷🏛".repeat(9)}`,
+    place: "人民会堂",
+    text: "一\n二\u0007",
+    kind: "全体会议",
+    cancelled: true,
   }
   test("name, refresh interval, sequence, kept cancellation, folding by octets", () => {
     const text = writeIcs("县人大 · 日程", [entry, { ...entry, uid: "b", cancelled: false, tentative: true }])

@@ -44,7 +44,11 @@ test("the gravest comes first, at every level, then by time", () => {
     checks: { graded: { severity: "warning", source: "test", mendedAt: "schedule" } },
     find: (_: { plan: object }) =>
       (["warning", "blocksPublishing", "blocksSaving", "blocksPublishing"] as const).map((severity, n) => ({
-        ...{ code: "graded" as const, key: `${severity}${n}`, meetingIds: [], at: 9 - n, severity },
+        code: "graded" as const,
+        key: `${severity}${n}`,
+        meetingIds: [],
+        at: 9 - n,
+        severity,
         sentence: { key: "", values: {} },
       })),
   })
@@ -143,14 +147,19 @@ test("no code belongs to two nouns", () => {
 
 test("what stands in the way of publishing: key tasks without an owner; people without a seat are a warning; waived ones pass", () => {
   const task = (kind: "NOTICE" | "MATERIALS" | "NAME_CARDS", ownerId: string | null) => ({
-    ...{ meetingId: "opening", kind, ownerId },
+    meetingId: "opening",
+    kind,
+    ownerId,
   })
   const title = "第一次全体会议"
   const plan = planOf([meeting("opening", "09:00-10:00", "A", "p q", { title, kind: "PLENARY" })])
   const without = { code: "without_seat", severity: "warning", participationIds: ["q"], seatIds: [] } as const
   const seating = [
     {
-      ...{ meetingId: "opening", title, from: at("09:00"), alarm: null },
+      meetingId: "opening",
+      title,
+      from: at("09:00"),
+      alarm: null,
       findings: [{ ...without, count: 1, names: { list: ["q"] } }],
     },
   ]

@@ -4,19 +4,25 @@ import type { SnapshotMeeting } from "@/lib/itineraries/schema"
 
 const ROOM = { id: "hall", name: "大礼堂", floor: "一楼", venueId: "v", venueName: "人民会堂", address: "中山路1号" }
 const meeting = (id: string, more: Partial<SnapshotMeeting> = {}): SnapshotMeeting => ({
-  ...{
-    id,
-    parentId: null,
-    code: "",
-    title: id,
-    kind: "PLENARY",
-    roomId: "hall",
-    scopeText: "",
-    chairText: "",
-    note: "",
-  },
-  ...{ startsAt: "2027-01-12T00:30:00.000Z", endsAt: "2027-01-12T02:30:00.000Z", dress: "", cancelled: false },
-  ...{ agenda: [], attend: [], chair: [], speak: [], serve: [], ...more },
+  id,
+  parentId: null,
+  code: "",
+  title: id,
+  kind: "PLENARY",
+  roomId: "hall",
+  scopeText: "",
+  chairText: "",
+  note: "",
+  startsAt: "2027-01-12T00:30:00.000Z",
+  endsAt: "2027-01-12T02:30:00.000Z",
+  dress: "",
+  cancelled: false,
+  agenda: [],
+  attend: [],
+  chair: [],
+  speak: [],
+  serve: [],
+  ...more,
 })
 const version = (...meetings: SnapshotMeeting[]): CalendarVersion => ({ meetings, rooms: [ROOM] })
 const told = (...versions: CalendarVersion[]) =>

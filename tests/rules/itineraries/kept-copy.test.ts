@@ -38,7 +38,12 @@ function phone() {
   const caches = { open: async () => cache, match: cache.match, delete: async () => kept.clear() }
   const atOnce = (done: () => void) => done()
   vm.runInNewContext(readFileSync("public/own-page.js", "utf8"), {
-    ...{ self, caches, fetch: fetched, setTimeout: atOnce, URL, Response },
+    self,
+    caches,
+    fetch: fetched,
+    setTimeout: atOnce,
+    URL,
+    Response,
   })
   async function fire(name: string, more: object = {}): Promise<Response | undefined> {
     const work: Promise<unknown>[] = []

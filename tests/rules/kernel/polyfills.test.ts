@@ -81,7 +81,8 @@ test("random ids are different UUIDs of version 4", () => {
 })
 
 test("what a browser has is left alone, and nothing added is counted", () => {
-  const [sorted, keys] = [Array.prototype.toSorted, inAnOldWorld(() => Object.keys(Array.prototype))]
+  const sorted = Array.prototype.toSorted
+  const keys = inAnOldWorld(() => Object.keys(Array.prototype))
   addMissing()
   expect(Array.prototype.toSorted).toBe(sorted)
   expect(keys).toEqual([])

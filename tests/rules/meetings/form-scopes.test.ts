@@ -11,7 +11,10 @@ const participants = [
 ]
 const roster = rosterOfPeople(participants)
 const item = (role: ScopeRole, kind: ScopeKind, ref: string, optional = false): ScopeItem => ({
-  ...{ role, kind, ref: kind === "PERSON" ? "" : ref, participationId: kind === "PERSON" ? ref : null },
+  role,
+  kind,
+  ref: kind === "PERSON" ? "" : ref,
+  participationId: kind === "PERSON" ? ref : null,
   ...(optional ? { optional } : {}),
 })
 const told = (items: readonly ScopeItem[]) =>

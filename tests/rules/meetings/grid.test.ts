@@ -8,8 +8,14 @@ import { room } from "../occupancy/plans"
 const ZONE = "Asia/Shanghai"
 const rooms = [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" }), room("r3", { name: "礼堂" })]
 const context = {
-  ...{ zone: ZONE, startsOn: null, endsOn: null, today: "2027-02-20", rooms },
-  ...{ roster: { groups: [], participants: [] }, knownCodes: [], kindNames: {} },
+  zone: ZONE,
+  startsOn: null,
+  endsOn: null,
+  today: "2027-02-20",
+  rooms,
+  roster: { groups: [], participants: [] },
+  knownCodes: [],
+  kindNames: {},
 }
 
 /** Each meeting as "甲 03-05 08:30-10:00 r1 张伟", each refused cell as "B3 day_unreadable", and the notes. */

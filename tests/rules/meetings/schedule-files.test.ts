@@ -8,8 +8,14 @@ import { readTables } from "@/lib/platform/xlsx"
 
 const ZONE = "Asia/Shanghai"
 const context = {
-  ...{ zone: ZONE, startsOn: null, endsOn: null, today: "2026-02-20" },
-  ...{ rooms: null, roster: { groups: [], participants: [] }, knownCodes: [], kindNames: {} },
+  zone: ZONE,
+  startsOn: null,
+  endsOn: null,
+  today: "2026-02-20",
+  rooms: null,
+  roster: { groups: [], participants: [] },
+  knownCodes: [],
+  kindNames: {},
 }
 
 async function readFile(name: string): Promise<ScheduleRead> {
@@ -166,7 +172,8 @@ const FORMS: Readonly<Record<string, string>> = {
 test("every form of day and time is read whole or refused by name", async () => {
   const { entries, problems } = await readFile("forms.csv")
   const when = ({ from, to }: ScheduleEntry): string => {
-    const [start, end] = [fromMinutes(from ?? 0), fromMinutes(to ?? 0)]
+    const start = fromMinutes(from ?? 0)
+    const end = fromMinutes(to ?? 0)
     const next = dayOf(start, ZONE) === dayOf(end, ZONE) ? "" : "+1 "
     return `${dayOf(start, ZONE).slice(5)} ${timeOf(start, ZONE)}-${next}${timeOf(end, ZONE)}`
   }

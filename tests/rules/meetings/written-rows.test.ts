@@ -8,8 +8,14 @@ import { room } from "../occupancy/plans"
 const ZONE = "Asia/Shanghai"
 const rooms = [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" }), room("r3", { name: "礼堂" })]
 const context = {
-  ...{ zone: ZONE, startsOn: null, endsOn: null, today: "2027-02-20", rooms },
-  ...{ roster: { groups: [], participants: [] }, knownCodes: [], kindNames: {} },
+  zone: ZONE,
+  startsOn: null,
+  endsOn: null,
+  today: "2027-02-20",
+  rooms,
+  roster: { groups: [], participants: [] },
+  knownCodes: [],
+  kindNames: {},
 }
 
 /** Each meeting as "甲 03-05 08:30-10:00 r1", each refused or marked row as "3 day_unreadable". */
@@ -20,7 +26,8 @@ function read(
   const found = readScheduleTables(tables, scheduleSheets(tables, null), { ...context, ...more })
   const entries = found.entries.map(({ title, from, to, roomId }) => {
     if (from === null || to === null) return title
-    const [start, end] = [fromMinutes(from), fromMinutes(to)]
+    const start = fromMinutes(from)
+    const end = fromMinutes(to)
     const next = dayOf(start, ZONE) === dayOf(end, ZONE) ? "" : `${dayOf(end, ZONE).slice(5)} `
     const time = `${dayOf(start, ZONE).slice(5)} ${timeOf(start, ZONE)}-${next}${timeOf(end, ZONE)}`
     return [title, time, roomId ?? ""].join(" ").trim()

@@ -20,7 +20,8 @@ describe("huiwu names why", () => {
   })
 
   test("an unknown character: after the known ones in its place, and what is said of it is so", async () => {
-    const [near, both] = [await huiwu("why", "王𰻝", "王一"), await huiwu("why", "王𰻝", "王𰻞")]
+    const near = await huiwu("why", "王𰻝", "王一")
+    const both = await huiwu("why", "王𰻝", "王𰻞")
     expect(near.out).toContain("王一排在王𰻝之前")
     expect(near.out).toContain("“𰻝”笔画未知")
     expect(both.out).toContain("均未知")

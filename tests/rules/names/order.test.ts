@@ -99,7 +99,8 @@ describe("the order of names by strokes", () => {
     for (const key of keys) expect(key).not.toMatch(/\p{Surrogate}/u)
     for (const [i, a] of names.entries()) {
       for (const [j, b] of names.entries()) {
-        const [x, y] = [keys[i] ?? "", keys[j] ?? ""]
+        const x = keys[i] ?? ""
+        const y = keys[j] ?? ""
         expect(Math.sign(compareNames(a, b, A))).toBe(x < y ? -1 : x > y ? 1 : 0)
       }
     }

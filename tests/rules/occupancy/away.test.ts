@@ -17,8 +17,16 @@ const MORNING: PresenceScope = {
   to: new Date("2027-01-12T12:00+08:00"),
 }
 const away = (participationId: string, scope: PresenceScope, more: Partial<Said> = {}): Said => ({
-  ...{ participationId, scope, answer: "LEAVE", decision: "APPROVED", saidAt: new Date(0), reason: "" },
-  ...{ substituteName: "", substitutePost: "", substituteId: null, ...more },
+  participationId,
+  scope,
+  answer: "LEAVE",
+  decision: "APPROVED",
+  saidAt: new Date(0),
+  reason: "",
+  substituteName: "",
+  substitutePost: "",
+  substituteId: null,
+  ...more,
 })
 
 const overlapping = (people: string, more: Partial<MeetingPlan> = {}) => [

@@ -75,7 +75,8 @@ describe("huiwu conflicts", () => {
   })
 
   test("says it in words, in both languages", async () => {
-    const [zh, en] = [await huiwu(...files()), await huiwu(...files(), "--lang", "en")]
+    const zh = await huiwu(...files())
+    const en = await huiwu(...files(), "--lang", "en")
     expect([zh.code, en.code]).toEqual([1, 1])
     expect(zh.out).toContain("间隔 5 分钟，路程需 15 分钟")
     expect(en.out).toContain("seats 30, but “主席团第四次会议”")

@@ -8,7 +8,8 @@ import { told } from "./told"
 const slow = (id: string, setUpMinutes: number, clearAwayMinutes: number) =>
   room(id, { setUpMinutes, clearAwayMinutes })
 const hold = (more: Partial<OutsideHold>): OutsideHold => {
-  const [from, to] = [at("09:00"), at("10:00")]
+  const from = at("09:00")
+  const to = at("10:00")
   return {
     subjectKind: "ROOM",
     subjectId: "A",
@@ -220,7 +221,8 @@ describe("people", () => {
 })
 
 describe("keys of waivers", () => {
-  const [one, two] = [meeting("1", "08:00-09:00", "A", "p q"), meeting("2", "08:30-10:00", "B", "p q")]
+  const one = meeting("1", "08:00-09:00", "A", "p q")
+  const two = meeting("2", "08:30-10:00", "B", "p q")
   const keyOf = (meetings: MeetingPlan[], more: Partial<ConflictPlan> = {}) =>
     findConflicts(planOf(meetings, more))[0]?.key
   test("the same finding has the same key; any change of what it covers another", () => {

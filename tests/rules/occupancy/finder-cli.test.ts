@@ -25,10 +25,8 @@ describe("huiwu rooms free", () => {
   })
 
   test("says it in words, in both languages", async () => {
-    const [zh, en] = [
-      await free(...afternoon, "--people", "22"),
-      await free(...afternoon, "--people", "22", "--lang", "en"),
-    ]
+    const zh = await free(...afternoon, "--people", "22")
+    const en = await free(...afternoon, "--people", "22", "--lang", "en")
     expect(zh.out).toContain("符合条件 4 处")
     expect(zh.out).toMatch(/不符合条件 {2}云溪宾馆·第九会议室 {2}差 2 座/)
     expect(en.out).toContain("4 suitable")

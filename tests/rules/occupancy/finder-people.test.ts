@@ -81,7 +81,8 @@ function randomPlan(seed: number): ConflictPlan {
 
 test("rooms and times agree with the engine, in 40 random plans", () => {
   const day = { iso: "2027-01-12", from: at("00:00"), to: at("2027-01-13 00:00") }
-  let [fitting, free] = [0, 0]
+  let fitting = 0
+  let free = 0
   for (let seed = 1; seed <= 40; seed += 1) {
     const plan = randomPlan(seed)
     const finder = finderOf(plan, "m0")

@@ -147,8 +147,15 @@ describe("rooms for a meeting", () => {
         ...rooms(seats("A", 10)),
         outside: [
           {
-            ...{ subjectKind: "ROOM", subjectId: "A", from: at("08:00"), to: at("12:00"), causeId: "b", title: "" },
-            ...{ heldFrom: at("08:00"), heldTo: at("12:00"), venueId: null },
+            subjectKind: "ROOM",
+            subjectId: "A",
+            from: at("08:00"),
+            to: at("12:00"),
+            causeId: "b",
+            title: "",
+            heldFrom: at("08:00"),
+            heldTo: at("12:00"),
+            venueId: null,
           },
         ],
       },
@@ -191,10 +198,19 @@ describe("rooms for a meeting", () => {
     const own = prepared.meetings.get("x") as MeetingPlan
     const found = roomFits(finderFor(askOfMeeting(own, prepared), prepared), { from: at("09:00"), to: at("10:00") })
     expect(found.find(({ roomId }) => roomId === "A")?.against).toContainEqual({
-      ...{ code: "room_taken", by: "y", from: at("08:30"), until: at("09:50"), marginOnly: false },
+      code: "room_taken",
+      by: "y",
+      from: at("08:30"),
+      until: at("09:50"),
+      marginOnly: false,
     })
     expect(found.find(({ roomId }) => roomId === "B")?.reasons).toContainEqual({
-      ...{ code: "near", roomId: "far", venueId: "hotel", minutes: 15, sameFloor: false, sameVenue: false },
+      code: "near",
+      roomId: "far",
+      venueId: "hotel",
+      minutes: 15,
+      sameFloor: false,
+      sameVenue: false,
     })
   })
 })

@@ -25,7 +25,9 @@ describe("a clock change", () => {
     const rooms = [room("A", { opensAt: 8 * 60, closesAt: 18 * 60 })]
     expect(
       told([night("1", "2027/03/27 08:00-2027/03/27 18:00"), night("2", "2027/03/28 08:00-2027/03/28 18:00")], {
-        ...{ zone, rooms, ...noMeals },
+        zone,
+        rooms,
+        ...noMeals,
       }),
     ).toEqual([])
     expect(told([night("1", "2027/03/28 07:30-2027/03/28 09:00")], { zone, rooms })).toEqual(["room_closed 1 30"])

@@ -42,7 +42,8 @@ test("the sample week's findings, gathered afterwards, are told as the whole pla
     list.map(({ kind, a, b, from, to, severity, people }) =>
       JSON.stringify([kind, a, b, from, to, severity, [...people].sort()]),
     )
-  const [whole, single] = [findConflicts(week, prepared), findConflicts(week, prepared, false)]
+  const whole = findConflicts(week, prepared)
+  const single = findConflicts(week, prepared, false)
   expect(single.length).toBeGreaterThan(whole.length)
   const again = mergeFindings(single, prepared)
   expect(told(again).sort()).toEqual(told(whole).sort())

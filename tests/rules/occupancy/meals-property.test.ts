@@ -12,7 +12,8 @@ function minuteByMinute(plan: ConflictPlan): string[] {
   )
   for (const day of [15, 16, 17])
     for (const { id, personId } of plan.participants) {
-      const [from, to] = [at(`2027-01-${day} 11:30`), at(`2027-01-${day} 14:30`)]
+      const from = at(`2027-01-${day} 11:30`)
+      const to = at(`2027-01-${day} 14:30`)
       const mine = live.filter(({ scopes }) => scopes.some((item) => item.participationId === id))
       const during = <T extends { from: number; to: number }>(all: readonly T[]): T[] =>
         all.filter((one) => one.from < to && one.to > from)
@@ -20,7 +21,8 @@ function minuteByMinute(plan: ConflictPlan): string[] {
       const away = during(plan.outside.filter((hold) => hold.subjectKind === "PERSON" && hold.subjectId === personId))
       const meetings = during(mine.filter(({ kind }) => kind !== "REGISTRATION"))
       const busy = [...meetings, ...away]
-      let [longest, run] = [0, 0]
+      let longest = 0
+      let run = 0
       for (let minute = from; minute < to; minute += 1) {
         run = busy.some((one) => one.from <= minute && minute < one.to) ? 0 : run + 1
         longest = Math.max(longest, run)

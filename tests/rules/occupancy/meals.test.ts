@@ -78,7 +78,8 @@ describe("meals", () => {
   })
 
   test("an appointment outside counts against the meal, with the plan's own meeting first", () => {
-    const [from, to] = [at("12:00"), at("15:00")]
+    const from = at("12:00")
+    const to = at("15:00")
     const outside = [
       {
         subjectKind: "PERSON",

@@ -56,7 +56,11 @@ describe("days off", () => {
 
 describe("rooms that need a yes", () => {
   const yes = (more: Partial<Confirmation>): Confirmation => ({
-    ...{ meetingId: "1", roomId: "A", from: at("08:00"), to: at("09:00"), status: "CONFIRMED" },
+    meetingId: "1",
+    roomId: "A",
+    from: at("08:00"),
+    to: at("09:00"),
+    status: "CONFIRMED",
     ...more,
   })
   test.each<[string, Confirmation[] | undefined, string[]]>([

@@ -44,7 +44,8 @@ test("judging one meeting anywhere finds exactly what the whole engine finds of 
 test("where it stands, where it cannot stand, and what the plan does not hold", () => {
   const plan = planOf([meeting("1", "08:00-09:00", "A", "p"), meeting("2", "08:30-09:30", "A", "q")])
   const judge = editJudge(prepare(plan))
-  const [from, to] = [at("08:00"), at("09:00")]
+  const from = at("08:00")
+  const to = at("09:00")
   expect(judge({ meetingId: "1", roomId: "A", from, to }).map(({ kind }) => kind)).toEqual(["room_taken"])
   expect(judge({ meetingId: "1", roomId: "B", from, to })).toEqual([])
   expect(judge({ meetingId: "1", roomId: "A", from: null, to: null })).toEqual([])

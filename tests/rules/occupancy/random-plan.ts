@@ -59,8 +59,13 @@ export function busyPlan(seed: number, count = 30): ConflictPlan {
     const to = from + 5 * (1 + next(30))
     const inRoom = next(2) === 0
     return {
-      ...{ causeId: `x${next(4)}`, title: next(2) === 0 ? "" : `外${i}`, tentative: next(3) === 0 },
-      ...{ from, to, heldFrom: from + (inRoom ? 5 : 0), heldTo: to },
+      causeId: `x${next(4)}`,
+      title: next(2) === 0 ? "" : `外${i}`,
+      tentative: next(3) === 0,
+      from,
+      to,
+      heldFrom: from + (inRoom ? 5 : 0),
+      heldTo: to,
       subjectKind: inRoom ? "ROOM" : "PERSON",
       subjectId: inRoom ? (ROOMS[next(4)]?.id ?? "") : `person-p${next(10)}`,
       venueId: next(2) === 0 ? "hotel" : null,

@@ -71,7 +71,9 @@ async function readRooms(): Promise<RoomDto[]> {
 }
 
 export async function samplePlan(): Promise<{ plan: ConflictPlan; read: ScheduleRead }> {
-  const [participants, rooms, tables] = [await readRoster(), await readRooms(), await open("schedule.xlsx")]
+  const participants = await readRoster()
+  const rooms = await readRooms()
+  const tables = await open("schedule.xlsx")
   const groups = [...new Set(participants.map((one) => one.groupName))].filter((name) => name !== "")
   const roster = { groups: groups.map((name) => ({ name, shortName: "" })), participants }
   const days = { startsOn: "2027-01-12", endsOn: "2027-01-15" }

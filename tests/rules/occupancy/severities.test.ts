@@ -33,7 +33,8 @@ describe("who counts, and how much", () => {
   })
 
   const outside = (tentative: boolean) => {
-    const [from, to] = [at("09:00"), at("10:00")]
+    const from = at("09:00")
+    const to = at("10:00")
     const hold = { from, to, heldFrom: from, heldTo: to, title: "", tentative }
     return [
       { ...hold, subjectKind: "PERSON", subjectId: "person-p", causeId: "x", venueId: "hotel" },

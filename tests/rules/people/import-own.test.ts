@@ -273,7 +273,8 @@ describe("delegations", () => {
   const of = (...groups: string[]) => [
     sheetOf("代表", ["姓名", "代表团"], ...groups.map((group, i) => [`人${"一二三四五六七八九"[i]}`, group])),
   ]
-  const [a, b] = ["城关镇代表团", "东山镇代表团"]
+  const a = "城关镇代表团"
+  const b = "东山镇代表团"
 
   it("a slip beside an established name is an error that names it", () => {
     const plan = planOf(of(a, a, a, "城观镇代表团"))

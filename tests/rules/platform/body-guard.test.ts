@@ -67,7 +67,8 @@ describe("bodies nobody asked for", () => {
     const token = await makeSessionToken({ userId: "u", sessionId: "s", since: nowSeconds() })
     const user = send(95 * KB, { cookie: `a=b; ${SESSION_COOKIE}=${token}` })
     const form = send(KB)
-    const [first, second] = [send(70 * KB), send(90 * KB)]
+    const first = send(70 * KB)
+    const second = send(90 * KB)
     expect(await second).toMatch(/^(413|cut off)$/)
     release()
     expect(await Promise.all([user, form, first])).toEqual([`200 ${95 * KB}`, `200 ${KB}`, `200 ${70 * KB}`])

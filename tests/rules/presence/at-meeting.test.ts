@@ -4,7 +4,9 @@ import { type PresenceScope, WHOLE_EVENT } from "@/lib/presence/rules/scope"
 
 const at = (day: number, hour = 0): Date => new Date(Date.UTC(2027, 0, day, hour))
 const span = (day: number, from: number, to: number): PresenceScope => ({
-  ...{ meetingId: null, from: at(day, from), to: at(day, to) },
+  meetingId: null,
+  from: at(day, from),
+  to: at(day, to),
 })
 const meeting = (meetingId: string): PresenceScope => ({ meetingId, from: null, to: null })
 const opening = { meetingId: "opening", startsAt: at(13, 1) }

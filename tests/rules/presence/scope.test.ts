@@ -8,13 +8,14 @@ import { leavePart } from "@/lib/presence/schema"
 const ZONE = "Asia/Shanghai"
 const at = (day: string, time: string): Date => instantOf(day, time, ZONE) ?? new Date(Number.NaN)
 const meeting = (meetingId: string, from: string, to: string, day = "2027-01-13") => ({
-  ...{ meetingId, title: `会议${meetingId}`, startsAt: at(day, from), endsAt: at(day, to) },
+  meetingId,
+  title: `会议${meetingId}`,
+  startsAt: at(day, from),
+  endsAt: at(day, to),
 })
-const [opening, late, debate] = [
-  meeting("1", "08:30", "12:20"),
-  meeting("2", "12:00", "13:00"),
-  meeting("3", "14:30", "17:00"),
-]
+const opening = meeting("1", "08:30", "12:20")
+const late = meeting("2", "12:00", "13:00")
+const debate = meeting("3", "14:30", "17:00")
 
 test.each([
   ["morning", ["1"]],

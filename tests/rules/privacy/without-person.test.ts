@@ -3,8 +3,16 @@ import { withoutPerson } from "@/lib/privacy/rules/without-person"
 
 const who = { ids: new Set(["p1", "human"]), name: "张伟", pseudonym: "已删除人员 7", shared: false }
 const person = (id: string, name: string) => ({
-  ...{ id, personId: `of ${id}`, name, sex: "MALE", unit: "县委", rank: 3, wheelchair: true, companions: 2 },
-  ...{ groupName: "城关镇代表团", listNumber: 4 },
+  id,
+  personId: `of ${id}`,
+  name,
+  sex: "MALE",
+  unit: "县委",
+  rank: 3,
+  wheelchair: true,
+  companions: 2,
+  groupName: "城关镇代表团",
+  listNumber: 4,
 })
 
 describe("a stored value without one person", () => {
@@ -13,7 +21,11 @@ describe("a stored value without one person", () => {
       people: [
         {
           ...person("p1", "已删除人员 7"),
-          ...{ sex: null, unit: "", rank: null, wheelchair: false, companions: 0 },
+          sex: null,
+          unit: "",
+          rank: null,
+          wheelchair: false,
+          companions: 0,
         },
         person("p2", "李娜"),
       ],

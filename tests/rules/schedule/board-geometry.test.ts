@@ -37,7 +37,9 @@ describe("lanes", () => {
 })
 
 describe("the first free hour of a room", () => {
-  const [h9, h10, h22] = [540, 600, 1320]
+  const h9 = 540
+  const h10 = 600
+  const h22 = 1320
   it.each([
     ["nine o'clock of an empty day", [], h9],
     ["right after what ends at half past nine", [{ from: h9 - 60, to: h9 + 30 }], h9 + 30],

@@ -61,7 +61,8 @@ describe("the same clock times on another day", () => {
   })
   it("over the change of the clock, where the day is an hour shorter", () => {
     const zone = "Europe/Berlin"
-    const [before, after] = [dayOf("2027-03-27", "2027-03-28", zone), dayOf("2027-03-28", "2027-03-29", zone)]
+    const before = dayOf("2027-03-27", "2027-03-28", zone)
+    const after = dayOf("2027-03-28", "2027-03-29", zone)
     const ten = minute("2027-03-27", "10:00", zone)
     const moved = onDay({ roomId: null, from: ten, to: ten + 60 }, after, before, zone)
     expect(moved.from).toBe(minute("2027-03-28", "10:00", zone))

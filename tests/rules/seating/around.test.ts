@@ -91,7 +91,9 @@ describe("the head side", () => {
 describe("a presidium meeting around tables", () => {
   test("no. 1 exactly in the middle of the head, 2 at the left hand, 3 at the right hand of 1", () => {
     const { at } = seated(room({ kind: "square" }, [9, 5, 9, 5]), presidium(5, 10))
-    const [one, two, three] = [at("p1"), at("p2"), at("p3")]
+    const one = at("p1")
+    const two = at("p2")
+    const three = at("p3")
     // The far side faces the viewer: a left hand is on the viewer's right.
     expect([one?.rowIndex, one?.seatIndex]).toEqual([0, 4])
     expect([two?.seatIndex, three?.seatIndex]).toEqual([5, 3])

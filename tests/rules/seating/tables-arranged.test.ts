@@ -30,7 +30,10 @@ const people = Array.from({ length: 26 }, (_, index) => {
   const group = index < 8 ? index % 3 : Math.floor((index - 8) / 6)
   return person(`p${index + 1}`, `甲${index + 1}`, {
     rank: index < 8 ? index + 1 : null,
-    ...{ groupId: `g${group}`, groupName: `${group}团`, groupShortName: `${group}团`, groupPosition: group },
+    groupId: `g${group}`,
+    groupName: `${group}团`,
+    groupShortName: `${group}团`,
+    groupPosition: group,
   })
 })
 

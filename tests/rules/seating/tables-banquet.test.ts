@@ -82,7 +82,9 @@ describe("a whole banquet", () => {
     const vips = ["h", "d", "v1", "v2", "v3", "v4"].map((id) => guest(id, { category: "INVITED" }))
     const ask = banquetAsk(geometry, [...people.slice(0, 28), ...vips], {
       settings: {
-        ...{ host: "h", deputyHost: "d", guests: ["v1", "v2", "v3", "v4"] },
+        host: "h",
+        deputyHost: "d",
+        guests: ["v1", "v2", "v3", "v4"],
         diets: [{ tableId: second, diet: "halal" }],
       },
     })
@@ -108,8 +110,8 @@ describe("a whole banquet", () => {
     const people = company(27, 9).map((person, n) => (n % 9 === 8 ? { ...person, diet: "halal" as const } : person))
     const vips = ["h", "v1"].map((id) => guest(id))
     const wishes: TableWish[] = [
-      { ...{ id: "w1", kind: "together", weight: "hard", people: ["p2", "p11"] }, tables: [], note: "" },
-      { ...{ id: "w2", kind: "apart", weight: "hard", people: ["p3", "p4"] }, tables: [], note: "" },
+      { id: "w1", kind: "together", weight: "hard", people: ["p2", "p11"], tables: [], note: "" },
+      { id: "w2", kind: "apart", weight: "hard", people: ["p3", "p4"], tables: [], note: "" },
     ]
     const ask = banquetAsk(geometry, [...people, ...vips], {
       wishes,
@@ -218,7 +220,12 @@ describe("a whole banquet", () => {
 describe("what cannot be is said by counting", () => {
   const people = company(8, 4)
   const wish = (id: string, kind: TableWish["kind"], ids: string[], tables: string[] = []): TableWish => ({
-    ...{ id, kind, weight: "hard", people: ids, tables, note: "" },
+    id,
+    kind,
+    weight: "hard",
+    people: ids,
+    tables,
+    note: "",
   })
   const geometry = banquetHall([4, 4, 4])
   const [main = "", second = "", third = ""] = geometry.tables.map((table) => table.id)

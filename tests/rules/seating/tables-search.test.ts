@@ -10,7 +10,11 @@ import { dice, randomProblem } from "../../support/tables/random-problem"
 
 const seeds = Array.from({ length: 60 }, (_, n) => n + 1)
 const party = (capacities: number[], guests: number, rules: TableRule[]): TableProblem => ({
-  ...{ capacities, guests, rules, blocked: [], fixed: [] },
+  capacities,
+  guests,
+  rules,
+  blocked: [],
+  fixed: [],
 })
 const cost = (problem: TableProblem, at: readonly number[]): number => {
   const { hard, soft } = scoreTables(problem, at)

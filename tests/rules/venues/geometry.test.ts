@@ -65,7 +65,8 @@ describe("the sample's hall", () => {
   })
 
   test("has the stage above, its first row nearest to the audience, the upper floor behind", () => {
-    const [front, back] = [seatOf("stage", "1", "1").y, seatOf("stage", "3", "1").y]
+    const front = seatOf("stage", "1", "1").y
+    const back = seatOf("stage", "3", "1").y
     expect(back).toBeLessThan(front)
     expect(front).toBeLessThan(seatOf("0", "1", "1").y)
     expect(seatOf("1", "1", "1").y - seatOf("0", "20", "1").y).toBeGreaterThan(2)

@@ -37,7 +37,8 @@ function overlapping(geometry: HallGeometry): string[] {
   const found: string[] = []
   geometry.seats.forEach((a, index) => {
     for (const b of geometry.seats.slice(index + 1)) {
-      const [dx, dy] = [Math.abs(a.x - b.x), Math.abs(a.y - b.y)]
+      const dx = Math.abs(a.x - b.x)
+      const dy = Math.abs(a.y - b.y)
       if (dx > 2 || dy > 2) continue
       const bent = a.table === undefined && a.angle !== undefined
       if (bent ? Math.hypot(dx, dy) < 0.985 : dx < 0.93 && dy < 0.86) found.push(`${a.id} ${b.id}`)
@@ -103,7 +104,9 @@ describe("chairs look where people look", () => {
 
   test("bent rows: the ends nearer to the stage than the middle, turned inwards", () => {
     const row = of("bent theatre").seats.filter((seat) => seat.area === "0" && seat.rowIndex === 0)
-    const [left, middle, right] = [row[0], row[12], row[23]]
+    const left = row[0]
+    const middle = row[12]
+    const right = row[23]
     if (!left || !middle || !right) throw new Error("no seats")
     expect(left.y).toBeLessThan(middle.y)
     expect(left.y).toBeCloseTo(right.y)

@@ -88,7 +88,8 @@ test("a seat put on the floor joins the nearest row and is numbered with it", ()
 })
 
 test("a frame takes the seats whose middle is inside, whichever corner it was begun at", () => {
-  const [a, b] = [near("0/0/0", -0.4, -0.4), near("0/1/1", 0.4, 0.4)]
+  const a = near("0/0/0", -0.4, -0.4)
+  const b = near("0/1/1", 0.4, 0.4)
   expect(seatsBetween(geometry, a, b)).toEqual(["0/0/0", "0/0/1", "0/1/0", "0/1/1"])
   expect(seatsBetween(geometry, b, a)).toEqual(seatsBetween(geometry, a, b))
   expect(seatsBetween(geometry, a, a)).toEqual([])

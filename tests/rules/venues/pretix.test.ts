@@ -7,7 +7,8 @@ import { parseHall, validateHall } from "@/lib/venues/rules/hall-check"
 import { type HallDescription, hallDescription } from "@/lib/venues/schema"
 import { foreignFile, testWith } from "@/tests/support/foreign-data"
 
-const [SCHEMA, SAMPLE] = ["seating/pretix-seating-plan.schema.json", "seating/pretix-sample-plan.json"]
+const SCHEMA = "seating/pretix-seating-plan.schema.json"
+const SAMPLE = "seating/pretix-sample-plan.json"
 const sample = hallDescription.parse(JSON.parse(readFileSync("prisma/sample/county-session/hall.json", "utf8")))
 const banquet: HallDescription = {
   name: "宴会厅",
@@ -86,7 +87,8 @@ describe.each([
 ])("%s there and back", (_, hall) => {
   const read = parseHall(JSON.stringify(withoutOwn(writePretix(hall))))
   if (!read.ok) throw new Error(JSON.stringify(read.refusal))
-  const [before, after] = [hallGeometry(hall), hallGeometry(read.value)]
+  const before = hallGeometry(hall)
+  const after = hallGeometry(read.value)
   const told = (geometry: typeof before) =>
     geometry.seats.map(({ area, rowLabel, label, blocked, accessible }) => ({
       area,
@@ -145,11 +147,14 @@ test("seats and rows stand in their places, whatever their order in the file", (
     category: "a",
   })
   const row = (label: string, y: number) => ({
-    ...{ row_number: label, position: { x: 0, y } },
+    row_number: label,
+    position: { x: 0, y },
     seats: [seat(`${label}-4`, 90), seat(`${label}-1`, 0), seat(`${label}-3`, 60), seat(`${label}-2`, 30)],
   })
   const read = readPretix({
-    ...{ name: "x", categories: [{ name: "a" }], size: { width: 100, height: 100 } },
+    name: "x",
+    categories: [{ name: "a" }],
+    size: { width: 100, height: 100 },
     zones: [{ position: { x: 0, y: 0 }, rows: [row("2", 30), row("1", 0)] }],
   })
   if (!read.ok) throw new Error(read.refusal.code)

@@ -58,7 +58,8 @@ describe("one change at a time", () => {
       ...hall,
       sections: [section, ...hall.sections.slice(1)],
     })
-    const [wide, narrow] = [whole(set(part, left + 1)), whole(set(part, left - 1))]
+    const wide = whole(set(part, left + 1))
+    const narrow = whole(set(part, left - 1))
     const x = (description: HallDescription, id: string) => seatOf(description, id).x - hallGeometry(description).axis
     expect(ids(wide)).toEqual(expect.arrayContaining(before))
     expect(before.filter((id) => !ids(narrow).includes(id))).toEqual(
@@ -95,7 +96,8 @@ describe("one change at a time", () => {
 
   test("a seat anywhere: where it was put", () => {
     const next = addExtra(hall, "0", 19, { key: "w", x: 12, y: 22, angle: 90 })
-    const [free, first] = [seatOf(next, "0/19/+w"), seatOf(next, "0/0/0")]
+    const free = seatOf(next, "0/19/+w")
+    const first = seatOf(next, "0/0/0")
     expect(free.y - first.y).toBeCloseTo(21.5)
     expect(free.angle).toBe(90)
     expect(hallGeometry(next).height).toBeGreaterThan(hallGeometry(hall).height)

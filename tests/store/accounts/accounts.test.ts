@@ -153,14 +153,12 @@ describe("the records", () => {
     const { actor, user } = await makeUser("keeper", "ADMINISTRATOR")
     await db().auditEntry.create({
       data: {
-        ...{
-          actorId: "u",
-          actorName: "周海燕",
-          action: "room.update",
-          subjectKind: "room",
-          subjectId: "r",
-          subjectTitle: "六号厅",
-        },
+        actorId: "u",
+        actorName: "周海燕",
+        action: "room.update",
+        subjectKind: "room",
+        subjectId: "r",
+        subjectTitle: "六号厅",
         before: { keeperId: "0199d0c0-0000-7000-8000-000000000000" },
         after: { keeperId: user.id },
       },

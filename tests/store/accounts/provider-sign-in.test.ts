@@ -24,7 +24,8 @@ describe("whom an identity provider names", () => {
   })
 
   it("is nobody when disabled, or when two share the address", async () => {
-    const [one, other] = [await makeUser("one", "CLERK"), await makeUser("other", "CLERK")]
+    const one = await makeUser("one", "CLERK")
+    const other = await makeUser("other", "CLERK")
     await db().user.updateMany({ data: { email: "office@example.cn" } })
     expect(await signInByProvider("office@example.cn", OFFICE)).toBeNull()
     await db().user.update({ where: { id: one.user.id }, data: { disabledAt: new Date() } })

@@ -19,7 +19,8 @@ describe("sessions", () => {
   it("say from where; signing out ends one, the user the others", async () => {
     const { actor } = await makeUser("zhou", "ORGANISER")
     const first = await idOf(trySignIn("zhou", PASSWORD, { agent: WINDOWS_EDGE }))
-    const [second, third] = [await idOf(trySignIn("zhou", PASSWORD)), await idOf(trySignIn("zhou", PASSWORD))]
+    const second = await idOf(trySignIn("zhou", PASSWORD))
+    const third = await idOf(trySignIn("zhou", PASSWORD))
     expect((await ownSessions(actor)).find(({ id }) => id === first)).toMatchObject({
       address: "10.0.0.9",
       device: "Edge · Windows",

@@ -26,7 +26,8 @@ const actionsOf = async (eventId: string) =>
 
 /** Two meetings side by side in two rooms. */
 async function pair() {
-  const [one, two] = [await room(), await room()]
+  const one = await room()
+  const two = await room()
   const { eventId, actor } = await event()
   const a = await made(actor, eventId, "甲", "09:00-10:00", one)
   const b = await made(actor, eventId, "乙", "09:00-10:00", two)

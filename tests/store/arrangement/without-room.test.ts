@@ -23,8 +23,11 @@ test("the smallest re-arrangement after a room is lost can be applied as it is",
   })
   if (!found.ok) return
   const moves = found.moves.map(({ meetingId, revision, to }) => ({
-    ...{ meetingId, revision, roomId: to.roomId },
-    ...{ from: to.start, to: to.end },
+    meetingId,
+    revision,
+    roomId: to.roomId,
+    from: to.start,
+    to: to.end,
   }))
   expect((await applyArrangement(actor, { eventId, moves })).ok).toBe(true)
   expect(await ledger(roomId)).toEqual(["甲 720-780", "乙 840-900"])

@@ -24,7 +24,8 @@ const on = (time: string): Date => new Date(minutesAt(time) * 60_000)
 test("a booking holds its room with margins and its required people; whoever comes second is told by whom", async () => {
   const roomId = await room({ setUpMinutes: 10, clearAwayMinutes: 5 })
   const { eventId, actor } = await event()
-  const [chair, guest] = [await deputy(eventId), await deputy(eventId)]
+  const chair = await deputy(eventId)
+  const guest = await deputy(eventId)
   const people = [
     { personId: chair.personId, required: true },
     { personId: guest.personId, required: false },
@@ -158,7 +159,8 @@ test("what others may not read: confidential bookings, meetings of other events"
   const { eventId, actor } = await event()
   await done(createMeeting(actor, ask(eventId, "预备会议", "08:00-09:00", roomId)))
   await book(actor, roomId, "人事", "09:00-10:00", { confidential: true, note: "酝酿" })
-  const [from, to] = [minutesAt("00:00"), minutesAt("24:00")]
+  const from = minutesAt("00:00")
+  const to = minutesAt("24:00")
   const titles = async (who: typeof actor) => (await roomsWeek(who, from, to, [roomId])).map((entry) => entry.title)
   expect(await titles(actor)).toEqual(["预备会议", "人事"])
   const clerk = await user("CLERK")

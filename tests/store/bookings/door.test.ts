@@ -15,7 +15,8 @@ const code = async (outcome: Promise<{ ok: boolean; refusal?: { code: string } }
 }
 
 test("a door takes longer what goes on in its own room, near its end, when nobody follows; and says who came", async () => {
-  const [roomId, otherId] = [await room(), await room()]
+  const roomId = await room()
+  const otherId = await room()
   const clerk = await user("CLERK")
   const bookingId = await book(clerk, roomId, "办公会", "09:00-10:00")
   await book(clerk, roomId, "下一个", "11:00-12:00")
@@ -42,7 +43,8 @@ test("a door says a meeting's title as it was published, never the draft's", asy
   const roomId = await room()
   const { eventId, actor } = await event()
   const make = (title: string, span: string) => done(createMeeting(actor, meetingAsk(eventId, title, span, roomId)))
-  const [first, second] = [await make("选举会议", "09:00-10:00"), await make("人事酝酿", "10:00-11:00")]
+  const first = await make("选举会议", "09:00-10:00")
+  const second = await make("人事酝酿", "10:00-11:00")
   const seen = async () => {
     const view = await doorView(roomId, on("09:10"))
     return [view?.current, ...(view?.next ?? [])].map((one) => `${one?.kind} ${one?.title}`)
@@ -51,8 +53,14 @@ test("a door says a meeting's title as it was published, never the draft's", asy
   const version = (number: number, titles: readonly string[], status: "PUBLISHED" | "PROPOSED") =>
     db().planVersion.create({
       data: {
-        ...{ eventId, draftRevision: 0, status, authorId: actor.id, authorName: actor.name, proposedAt: on("08:00") },
-        ...{ number: status === "PUBLISHED" ? number : null, publishedAt: status === "PUBLISHED" ? on("08:00") : null },
+        eventId,
+        draftRevision: 0,
+        status,
+        authorId: actor.id,
+        authorName: actor.name,
+        proposedAt: on("08:00"),
+        number: status === "PUBLISHED" ? number : null,
+        publishedAt: status === "PUBLISHED" ? on("08:00") : null,
         snapshot: { meetings: titles.map((title, i) => ({ id: [first, second][i]?.id, title })) },
       },
     })

@@ -63,7 +63,8 @@ test("appointments are for those who keep the person's calendar, and confidentia
     refusal: { code: "no_such_person" },
   })
   const { id } = await done(createAppointment(actor, appointment))
-  const [from, to] = [minutesAt("00:00"), minutesAt("24:00")]
+  const from = minutesAt("00:00")
+  const to = minutesAt("24:00")
   const second = await user("ORGANISER")
   await db().eventMember.create({ data: { eventId, userId: second.id } })
   const titles = async (reader: typeof actor) => (await appointmentsFor(reader, from, to)).map((one) => one.title)

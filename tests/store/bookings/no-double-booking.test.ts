@@ -86,7 +86,8 @@ test.each([1, 2, 3])(
     await db().participation.createMany({
       data: people.map((personId) => ({ eventId, personId, category: "STAFF" as const })),
     })
-    const [admin, clerk] = [await user("ADMINISTRATOR"), await user("CLERK")]
+    const admin = await user("ADMINISTRATOR")
+    const clerk = await user("CLERK")
     const world = { admin, keeper, clerk, organiser, eventId, rooms, people }
     const random = randomOf(seed)
     const codes = new Map<string, number>()

@@ -19,7 +19,8 @@ type Said = { ok: boolean; refusal?: { code: string } }
 const word = (outcome: Said): string => (outcome.ok ? "ok" : (outcome.refusal?.code ?? ""))
 
 test("a release and an arrival at once: released or arrived, never both", async () => {
-  const [clerk, door] = [await user("CLERK"), await user("DOOR")]
+  const clerk = await user("CLERK")
+  const door = await user("DOOR")
   for (let round = 0; round < ROUNDS; round += 1) {
     const roomId = await room()
     await db().room.update({ where: { id: roomId }, data: { freeAfterMinutes: 15 } })
@@ -37,7 +38,8 @@ test("a release and an arrival at once: released or arrived, never both", async 
 })
 
 test("an overrun and a booking of what follows at once: one has the time, the other is told by whom", async () => {
-  const [clerk, other] = [await user("CLERK"), await user("CLERK")]
+  const clerk = await user("CLERK")
+  const other = await user("CLERK")
   for (let round = 0; round < ROUNDS; round += 1) {
     const roomId = await room()
     const bookingId = await book(clerk, roomId, "前", "09:00-10:00")
@@ -54,7 +56,8 @@ test("an overrun and a booking of what follows at once: one has the time, the ot
 })
 
 test("a yes and a cancellation at once, and two forms of one revision: one is written, the other is told", async () => {
-  const [keeper, clerk] = [await user("CLERK"), await user("CLERK")]
+  const keeper = await user("CLERK")
+  const clerk = await user("CLERK")
   for (let round = 0; round < ROUNDS; round += 1) {
     const roomId = await room()
     await db().room.update({ where: { id: roomId }, data: { needsApproval: true, keeperId: keeper.id } })
@@ -77,7 +80,8 @@ test("a yes and a cancellation at once, and two forms of one revision: one is wr
 })
 
 test("a room's margins grow while it is booked and moved in: what is held has the margins of the room", async () => {
-  const [admin, clerk] = [await user("ADMINISTRATOR"), await user("CLERK")]
+  const admin = await user("ADMINISTRATOR")
+  const clerk = await user("CLERK")
   for (let round = 0; round < ROUNDS; round += 1) {
     const id = await room()
     const bookingId = await book(clerk, id, "先", "09:00-10:00")

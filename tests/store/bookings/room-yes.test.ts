@@ -16,7 +16,8 @@ freshDatabase()
 test("the yes for a meeting's room: none, asked, refused with a note, asked again, given, lapsed by a move, standing again", async () => {
   const { eventId, actor } = await event()
   const keeper = await user("CLERK")
-  const [kept, open] = [await room(), await room()]
+  const kept = await room()
+  const open = await room()
   await db().room.update({ where: { id: kept }, data: { needsApproval: true, keeperId: keeper.id } })
   const { id: meetingId } = await done(createMeeting(actor, ask(eventId, "全会", "09:00-10:00", kept)))
   const look = async () => {
@@ -31,8 +32,13 @@ test("the yes for a meeting's room: none, asked, refused with a note, asked agai
   const move = (from: string, to: string, revision: number) =>
     done(
       moveMeeting(actor, {
-        ...{ eventId, meetingId, revision, roomId: kept, family: false },
-        ...{ from: minutesAt(from), to: minutesAt(to) },
+        eventId,
+        meetingId,
+        revision,
+        roomId: kept,
+        family: false,
+        from: minutesAt(from),
+        to: minutesAt(to),
       }),
     )
   const waiting = async () => (await pendingApprovals(keeper, toMinutes(NOW))).meetings

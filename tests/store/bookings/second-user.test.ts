@@ -41,7 +41,9 @@ test("no refusal says a confidential title to somebody who may not read it", asy
   const roomId = await room()
   const owner = await user("CLERK")
   const bookingId = await book(owner, roomId, SECRET, "09:00-10:00", secret)
-  const [organiser, door, clerk] = [await user("ORGANISER"), await user("DOOR"), await user("CLERK")]
+  const organiser = await user("ORGANISER")
+  const door = await user("DOOR")
+  const clerk = await user("CLERK")
   const stale = { bookingId, revision: 7 }
   const refusals = [
     await cancelBooking(organiser, { ...stale, whole: false }, NOW),
@@ -67,7 +69,9 @@ test("no refusal says a confidential title to somebody who may not read it", asy
 
 test("whoever may not read a confidential booking does not write over it either, but can free the room", async () => {
   const roomId = await room()
-  const [owner, organiser, who] = [await user("CLERK"), await user("ORGANISER"), await person()]
+  const owner = await user("CLERK")
+  const organiser = await user("ORGANISER")
+  const who = await person()
   await db().user.update({ where: { id: owner.id }, data: { personId: who } })
   const people = [{ personId: who, required: true }]
   const bookingId = await book(owner, roomId, SECRET, "09:00-10:00", { ...secret, people })
@@ -84,7 +88,8 @@ test("what a booking holds stays its owner's, whoever moves it or ends it early"
   const keeper = await user("CLERK")
   const roomId = await room()
   await db().room.update({ where: { id: roomId }, data: { keeperId: keeper.id } })
-  const [owner, organiser] = [await user("CLERK"), await user("ORGANISER")]
+  const owner = await user("CLERK")
+  const organiser = await user("ORGANISER")
   const bookingId = await book(owner, roomId, SECRET, "09:00-12:00", secret)
   const moved = { ...booking(roomId, SECRET, "09:00-11:00", secret), bookingId, revision: 0 }
   await done(updateBooking(keeper, moved, NOW))
@@ -101,10 +106,8 @@ test("what a booking holds stays its owner's, whoever moves it or ends it early"
 
 test("mails that ask for a yes: organisers read no confidential title, and somebody is told though the keeper left", async () => {
   const roomId = await room()
-  const [organiser, keeper] = [
-    await user("ORGANISER", { email: "all@example.cn" }),
-    await user("CLERK", { email: "keeps@example.cn" }),
-  ]
+  const organiser = await user("ORGANISER", { email: "all@example.cn" })
+  const keeper = await user("CLERK", { email: "keeps@example.cn" })
   await db().room.update({ where: { id: roomId }, data: { needsApproval: true } })
   const clerk = await user("CLERK")
   await book(clerk, roomId, SECRET, "09:00-10:00", secret)

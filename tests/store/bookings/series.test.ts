@@ -29,7 +29,8 @@ const standing = async (actor: UserActor, seriesId: string): Promise<string[]> =
 
 test("each clashing occurrence is listed with who has the room and what is offered, and moved, skipped or kept by choice", async () => {
   const { eventId, actor } = await event()
-  const [roomId, other] = [await room(), await room()]
+  const roomId = await room()
+  const other = await room()
   const who = await deputy(eventId)
   const clerk = await user("CLERK")
   await book(clerk, roomId, "甲", "09:30-10:30", { day: "2027-01-19" })
@@ -83,7 +84,8 @@ test("each clashing occurrence is listed with who has the room and what is offer
 })
 
 test("a choice that went stale is judged again when it is saved", async () => {
-  const [roomId, other] = [await room(), await room()]
+  const roomId = await room()
+  const other = await room()
   const clerk = await user("CLERK")
   await book(clerk, roomId, "甲", "09:00-10:00", { day: "2027-01-19" })
   const move = { choice: "move" as const, day: "2027-01-19", from: "09:00", to: "10:00", roomId: other }

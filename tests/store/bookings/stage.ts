@@ -52,7 +52,8 @@ export async function drift(): Promise<string[]> {
     `${kind} ${subject} ${causeId} ${from}-${to} ${title}`
   const expected = rows.flatMap((row) => {
     if (row.status !== "REQUESTED" && row.status !== "CONFIRMED") return []
-    const [from, to] = [toMinutes(row.startsAt), toMinutes(row.endsAt)]
+    const from = toMinutes(row.startsAt)
+    const to = toMinutes(row.endsAt)
     return [
       word("ROOM", row.roomId, row.id, from - row.room.setUpMinutes, to + row.room.clearAwayMinutes, row.title),
       ...row.people.flatMap((one) => (one.required ? [word("PERSON", one.personId, row.id, from, to, row.title)] : [])),

@@ -18,7 +18,8 @@ const words = wordsFor("zh-CN", "bookings")
 const week = { from: minutesAt("00:00"), to: minutesAt("24:00"), sessions: true }
 
 test("bookings and the meetings of one's own sessions; several under a heading at one time are one; nothing of others", async () => {
-  const [one, two] = [await room(), await room()]
+  const one = await room()
+  const two = await room()
   const { eventId, actor } = await event()
   const heading = await createMeeting(actor, ask(eventId, "各代表团审议", "", null))
   if (!heading.ok) throw new Error(heading.refusal.code)

@@ -48,7 +48,8 @@ test("the rules of an event reach its conflict engine, are audited, and other se
 })
 
 test("not visible reads as not found", async () => {
-  const [mine, theirs] = [await event(), await event()]
+  const mine = await event()
+  const theirs = await event()
   expect(await updateRules(mine.actor, theirs.eventId, { ...RULES, meals: [] })).toEqual({
     ok: false,
     refusal: { code: "no_such_event" },

@@ -42,13 +42,15 @@ const plan = async (eventId: string) => (await meetingPlansOf(eventId)).map(({ r
 
 test("every change of a meeting is taken back to exactly what was, and made again to exactly what became of it", async () => {
   const { eventId, actor } = await event()
-  const [one, other] = [await room(), await room()]
+  const one = await room()
+  const other = await room()
   const person = await deputy(eventId)
   const people = [{ role: "ATTEND" as const, participationId: person.id }]
   const meetingId = await created(actor, ask(eventId, "甲", "09:00-10:00", one, { people }))
   const below = await created(actor, ask(eventId, "乙", "09:10-09:30", one, { parentId: meetingId }))
   const now = async () => ({
-    ...{ eventId, meetingId },
+    eventId,
+    meetingId,
     revision: (await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })).revision,
   })
   const changes: [string, () => Promise<Outcome<unknown>>][] = [
@@ -112,7 +114,9 @@ test("what is offered names the change; only the named one is taken back, howeve
 test("another person's later change is named and stays, as does the place somebody else has taken", async () => {
   const { eventId, actor } = await event()
   const colleague = await organiser(eventId)
-  const [one, two, three] = [await room(), await room(), await room()]
+  const one = await room()
+  const two = await room()
+  const three = await room()
   const meetingId = await created(actor, ask(eventId, "甲", "09:00-10:00", one))
   const move = async (who: UserActor, roomId: string) => {
     const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })

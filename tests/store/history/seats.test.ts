@@ -47,7 +47,10 @@ async function plan() {
   return { seats: plain, holds, reserves, closed, settings }
 }
 const move = (participationId: string, from: string | null, to: string | null): SeatMove => ({
-  ...{ participationId, from, to, reason: null },
+  participationId,
+  from,
+  to,
+  reason: null,
 })
 const ask = (...moves: SeatMove[]) => ({ eventId: own.eventId, planId, moves })
 async function people(row: string) {

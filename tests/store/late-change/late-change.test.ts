@@ -31,7 +31,11 @@ const { asked, desk, confirm, seats } = {
   seats: () => late.seats(),
 }
 const leave = (name: string, scope = "event") => ({
-  ...{ what: "leave", who: idOf(name), scope, reason: "住院", approvedBy: "李秋实" },
+  what: "leave",
+  who: idOf(name),
+  scope,
+  reason: "住院",
+  approvedBy: "李秋实",
 })
 const chairs = async () =>
   (await db().meetingScope.findMany({ where: { meetingId: session.opening, role: "CHAIR" } })).map(

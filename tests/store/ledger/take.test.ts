@@ -27,7 +27,10 @@ const move = (tx: Tx, from: string, to: string, judgedOn: number): Promise<strin
   const hold = { id: newId(), subjectKind: "ROOM", subjectId: roomId, cause: "BOOKING", causeId: bookingId }
   return takeTime(tx, {
     hold: { ...hold, title: "先", exclusive: true, from: at(from), to: at(to) },
-    ...{ stays: false, people: [], rooms: [{ id: roomId, revision: judgedOn }], rows: [] },
+    stays: false,
+    people: [],
+    rooms: [{ id: roomId, revision: judgedOn }],
+    rows: [],
     owner: Prisma.sql`SELECT FROM ${JUDGED}`,
   })
 }

@@ -39,11 +39,13 @@ async function waits(roomId: string, span = "09:30-10:30"): Promise<void> {
   const { eventId, actor } = await event()
   await done(fromCalendar(actor, eventId, { id: "waits", title: "候", span, roomId }))
 }
-const [WAITS, HAS] = ["候 570-630 contested", "候 570-630"]
+const WAITS = "候 570-630 contested"
+const HAS = "候 570-630"
 
 describe("whoever waited only for one that lost the room itself gets it", () => {
   test("three closures: the third takes it from the second, and nothing stands in the first one's way", async () => {
-    const [keeper, roomId] = [await user("ORGANISER"), await room()]
+    const keeper = await user("ORGANISER")
+    const roomId = await room()
     await close(keeper, roomId, "甲", "09:00-10:00")
     await close(keeper, roomId, "乙", "09:30-11:00")
     expect(await ledger(roomId)).toEqual(["甲 540-600 contested", "乙 570-660"])
@@ -52,7 +54,8 @@ describe("whoever waited only for one that lost the room itself gets it", () => 
   })
 
   test("an overrun that is forced", async () => {
-    const [keeper, roomId] = [await user("ORGANISER"), await room()]
+    const keeper = await user("ORGANISER")
+    const roomId = await room()
     const bookingId = await book(keeper, roomId, "先", "08:00-09:00")
     await close(keeper, roomId, "乙", "09:00-10:00")
     await waits(roomId)
@@ -92,7 +95,8 @@ describe("whoever waited for a booking gets the room when it", () => {
     ],
   ]
   test.each(cases)("%s", async (_, leave) => {
-    const [keeper, roomId] = [await user("ORGANISER"), await room()]
+    const keeper = await user("ORGANISER")
+    const roomId = await room()
     const bookingId = await book(keeper, roomId, "先", "09:00-10:00")
     await waits(roomId)
     expect(await ledger(roomId)).toContain(WAITS)
@@ -101,7 +105,8 @@ describe("whoever waited for a booking gets the room when it", () => {
   })
 
   test("is one of a series that moves on", async () => {
-    const [keeper, roomId] = [await user("ORGANISER"), await room()]
+    const keeper = await user("ORGANISER")
+    const roomId = await room()
     const series = (span: string) =>
       createSeriesAsk.parse({ ...booking(roomId, "例会", span), rule: "FREQ=WEEKLY;COUNT=2" })
     const { id: seriesId } = await done(createSeries(keeper, series("09:00-10:00"), NOW))
@@ -113,7 +118,8 @@ describe("whoever waited for a booking gets the room when it", () => {
 })
 
 test("whoever waited for a closure gets the room when it is opened again", async () => {
-  const [keeper, roomId] = [await user("ORGANISER"), await room()]
+  const keeper = await user("ORGANISER")
+  const roomId = await room()
   const { id: holdId } = await close(keeper, roomId, "检修", "09:00-10:00")
   await waits(roomId)
   await done(removeClosure(keeper, { holdId }))
@@ -191,7 +197,8 @@ describe("whoever waited for a meeting gets the room when it", () => {
 
 describe("whoever waited for a room's set-up or clear-away alone gets it when they shrink", () => {
   test.each(["in the room's form", "in a file"])("%s", async (where) => {
-    const [admin, clerk] = [await user("ADMINISTRATOR"), await user("CLERK")]
+    const admin = await user("ADMINISTRATOR")
+    const clerk = await user("CLERK")
     const roomId = await room({ setUpMinutes: 0, clearAwayMinutes: 30 })
     await book(clerk, roomId, "先", "09:00-10:00")
     await waits(roomId, "10:10-11:00")

@@ -22,7 +22,9 @@ const at = (from: string, to: string) => ({ from: minutesAt(from), to: minutesAt
 
 test("several meetings are moved in one go: they may change places, and a stale or taken one stops all", async () => {
   const { eventId, actor } = await event()
-  const [one, other, third] = [await room(), await room(), await room()]
+  const one = await room()
+  const other = await room()
+  const third = await room()
   const a = await made(createMeeting(actor, ask(eventId, "甲", "09:00-10:00", one)))
   const b = await made(createMeeting(actor, ask(eventId, "乙", "09:00-10:00", other)))
   const swap = [
@@ -76,7 +78,8 @@ test("back in the tray a meeting holds nothing and keeps its length; out of it a
 
 test("what the form says besides time and room is kept, audited in words, and copied", async () => {
   const { eventId, actor } = await event()
-  const [driver, guest] = [await deputy(eventId), await deputy(eventId)]
+  const driver = await deputy(eventId)
+  const guest = await deputy(eventId)
   const first = await made(createMeeting(actor, ask(eventId, "预备会议", "09:00-10:00", null)))
   const fields = {
     minutes: 90,
@@ -156,7 +159,8 @@ test("what hangs on a meeting is told from all that refers to it", async () => {
   await db().printRecord.create({
     data: { eventId, kind: "name-cards", meetingId: id, userId: actor.id, userName: actor.name },
   })
-  const [startsAt, endsAt] = [new Date("2027-01-12T01:00:00Z"), new Date("2027-01-12T02:00:00Z")]
+  const startsAt = new Date("2027-01-12T01:00:00Z")
+  const endsAt = new Date("2027-01-12T02:00:00Z")
   await db().roomConfirmation.create({ data: { meetingId: id, roomId, startsAt, endsAt, status: "CONFIRMED" } })
   const version = {
     eventId,

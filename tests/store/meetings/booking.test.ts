@@ -92,7 +92,8 @@ test("back-to-back is no clash; margins are", async () => {
 })
 
 test("a stale move is refused with what the meeting is now; a moved one frees its room", async () => {
-  const [one, two] = [await room(), await room()]
+  const one = await room()
+  const two = await room()
   const { eventId, actor } = await event()
   const id = await made(createMeeting(actor, ask(eventId, "会", "08:00-09:00", one)))
   const move = { eventId, meetingId: id, from: minutesAt("10:00"), to: minutesAt("11:00"), roomId: two, family: false }
@@ -105,7 +106,8 @@ test("a stale move is refused with what the meeting is now; a moved one frees it
 })
 
 test("a child in its parent's room rides on the parent's hold, moves with it and holds alone when taken out", async () => {
-  const [one, two] = [await room({ setUpMinutes: 10, clearAwayMinutes: 10 }), await room()]
+  const one = await room({ setUpMinutes: 10, clearAwayMinutes: 10 })
+  const two = await room()
   const { eventId, actor } = await event()
   await deputy(eventId)
   const parentId = await made(createMeeting(actor, ask(eventId, "大会", "09:00-10:00", one, { scopeText: "全体代表" })))

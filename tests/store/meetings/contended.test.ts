@@ -9,8 +9,15 @@ freshDatabase()
 const on = (time: string): Date => new Date(minutesAt(time) * 60_000)
 
 const hold = (subjectId: string, title: string, from: string, to: string, confidential = false) => ({
-  ...{ subjectKind: "ROOM", subjectId, cause: "CLOSURE", causeId: title, title, exclusive: true, confidential },
-  ...{ from: on(from), to: on(to) },
+  subjectKind: "ROOM",
+  subjectId,
+  cause: "CLOSURE",
+  causeId: title,
+  title,
+  exclusive: true,
+  confidential,
+  from: on(from),
+  to: on(to),
 })
 
 test.each([
@@ -28,7 +35,8 @@ test.each([
     return accept(null)
   })
   const { name } = await db().room.findUniqueOrThrow({ where: { id: roomId } })
-  const [from, until] = ["2027-01-12 09:00", "2027-01-12 11:00"]
+  const from = "2027-01-12 09:00"
+  const until = "2027-01-12 11:00"
   expect(outcome).toEqual({ ok: false, refusal: { code: "room_taken", room: `会堂·${name}`, by, from, until } })
   expect([tries, await ledger(roomId)]).toEqual([4, ["检修 540-660"]])
 })

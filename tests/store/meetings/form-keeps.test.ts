@@ -24,7 +24,8 @@ async function planOf(eventId: string, id: string): Promise<MeetingPlan> {
 
 test("saving the form loses nobody a programme brought: speakers who are on no roster, who need not come, who serves", async () => {
   const { eventId, actor } = await event()
-  const [named, guest] = [await deputy(eventId), await deputy(eventId)]
+  const named = await deputy(eventId)
+  const guest = await deputy(eventId)
   const words = { scopeText: `全体代表；${named.name}`, chairText: "县人大常委会主任" }
   const id = await made(createMeeting(actor, ask(eventId, "报告会", "09:00-10:00", null, words)))
   await db().meetingScope.updateMany({ where: { meetingId: id, kind: "PERSON" }, data: { optional: true } })
@@ -50,7 +51,8 @@ test("saving the form loses nobody a programme brought: speakers who are on no r
   const save = async (revision: number, more: Partial<CreateMeeting> = {}) =>
     updateMeeting(actor, {
       ...ask(eventId, "报告会", "09:00-10:00", null, { ...fields, ...more }),
-      ...{ meetingId: id, revision },
+      meetingId: id,
+      revision,
     })
   expect((await save(0)).ok).toBe(true)
   expect((await scopes()).sort()).toEqual([...all].sort())
@@ -71,15 +73,17 @@ test("saving the form loses nobody a programme brought: speakers who are on no r
 
 test("a copy is as long, needs the same equipment and lets the same people stay away; its days and its order are its own", async () => {
   const { eventId, actor } = await event()
-  const [first, guest] = [
-    await made(createMeeting(actor, ask(eventId, "预备会议", "09:00-10:00", null))),
-    await deputy(eventId),
-  ]
+  const first = await made(createMeeting(actor, ask(eventId, "预备会议", "09:00-10:00", null)))
+  const guest = await deputy(eventId)
   const id = await made(
     createMeeting(
       actor,
       ask(eventId, "主席团会议", "14:00-15:30", null, {
-        ...{ equipment: ["投影"], allowedDays: ["2027-01-12"], pinned: true, layout: "课桌式", minutes: 45 },
+        equipment: ["投影"],
+        allowedDays: ["2027-01-12"],
+        pinned: true,
+        layout: "课桌式",
+        minutes: 45,
         waitsFor: [{ meetingId: first, minutes: 30, days: 0 }],
         people: [{ role: "ATTEND", participationId: guest.id, optional: true }],
       }),
@@ -88,15 +92,13 @@ test("a copy is as long, needs the same equipment and lets the same people stay 
   await db().meeting.update({ where: { id }, data: { externalId: "uid-1" } })
   const copy = await copyMeeting(actor, { eventId, meetingId: id, title: "副本", day: "", keepRoom: false })
   expect(copy.ok && (await planOf(eventId, copy.value.id))).toMatchObject({
-    ...{
-      minutes: 90,
-      equipment: ["投影"],
-      layout: "课桌式",
-      allowedDays: [],
-      waitsFor: [],
-      pinned: false,
-      externalId: "",
-    },
+    minutes: 90,
+    equipment: ["投影"],
+    layout: "课桌式",
+    allowedDays: [],
+    waitsFor: [],
+    pinned: false,
+    externalId: "",
     scopes: [{ role: "ATTEND", kind: "PERSON", participationId: guest.id, optional: true }],
   })
 })

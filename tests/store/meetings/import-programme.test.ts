@@ -58,13 +58,11 @@ test("a calendar comes in with its rooms and people, and again without doubling;
   expect(await ledger(roomId)).toEqual(["例会 540-600", "例会 1980-2040"])
   const [one] = await meetingPlansOf(eventId)
   expect(one).toMatchObject({
-    ...{
-      externalId: "a",
-      from: minutesAt("09:00"),
-      to: minutesAt("10:00"),
-      roomId,
-      scopeText: `${who.name}、外来的人`,
-    },
+    externalId: "a",
+    from: minutesAt("09:00"),
+    to: minutesAt("10:00"),
+    roomId,
+    scopeText: `${who.name}、外来的人`,
     scopes: [
       { role: "ATTEND", kind: "PERSON", participationId: who.id },
       { role: "ATTEND", kind: "TEXT", ref: "外来的人" },

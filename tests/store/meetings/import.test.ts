@@ -232,7 +232,8 @@ test("an upgrade takes what stands there for what the file said, but where someb
   expect(await importScheduleFile(actor, eventId, bytes, "schedule.xlsx")).toMatchObject({ ok: true })
   const [moved] = (await meetingPlansOf(eventId)).filter(({ from }) => from !== null)
   const shift = { eventId, meetingId: moved?.id ?? "", revision: moved?.revision ?? 0, roomId: moved?.roomId ?? null }
-  const [from, to] = [moved?.from ?? 0, (moved?.to ?? 0) - 5]
+  const from = moved?.from ?? 0
+  const to = (moved?.to ?? 0) - 5
   expect((await moveMeeting(actor, { ...shift, from, to, family: false })).ok).toBe(true)
   const said = () => db().meeting.findMany({ where: { eventId, code: { not: "" } }, orderBy: { id: "asc" } })
   const before = await said()

@@ -10,16 +10,14 @@ export async function seedRooms(): Promise<void> {
   await db().room.createMany({
     data: plan.rooms.map(
       ({ venueName, name, floor, layouts, opensAt, closesAt, setUpMinutes, clearAwayMinutes }, position) => ({
-        ...{
-          venueId: venues.get(venueName) ?? "",
-          name,
-          floor,
-          opensAt,
-          closesAt,
-          setUpMinutes,
-          clearAwayMinutes,
-          position,
-        },
+        venueId: venues.get(venueName) ?? "",
+        name,
+        floor,
+        opensAt,
+        closesAt,
+        setUpMinutes,
+        clearAwayMinutes,
+        position,
         layouts: layouts.map((layout) => ({ ...layout })),
       }),
     ),
@@ -49,7 +47,13 @@ export async function seedPeople(eventId: string): Promise<void> {
     const person = await db().person.create({ data: { name } })
     await db().participation.create({
       data: {
-        ...{ eventId, personId: person.id, category, duty, presidiumDuty, executiveGroup, listNumber: index + 1 },
+        eventId,
+        personId: person.id,
+        category,
+        duty,
+        presidiumDuty,
+        executiveGroup,
+        listNumber: index + 1,
         groupId: groups.get(groupName) ?? null,
       },
     })

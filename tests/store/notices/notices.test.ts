@@ -110,10 +110,14 @@ describe("receipts", () => {
     await db().meeting.update({ where: { id: session.debate }, data: { note: "带笔" } })
     await published(session, later(60))
     expect(await receiptOf("王伟"), "changed").toMatchObject({
-      ...{ standing: "attends", noticeVersion: 2, answeredVersion: 1 },
+      standing: "attends",
+      noticeVersion: 2,
+      answeredVersion: 1,
     })
     expect(await receiptOf("李龚"), "asked leave, changed").toMatchObject({
-      ...{ standing: "asksLeave", noticeVersion: 2, answeredVersion: 1 },
+      standing: "asksLeave",
+      noticeVersion: 2,
+      answeredVersion: 1,
     })
     expect(await receiptOf("张三"), "untouched").toMatchObject({ standing: "attends", noticeVersion: 1 })
   })

@@ -14,13 +14,15 @@ const counted = (statements: readonly string[]) => TABLES.map((table) => `${tabl
 
 test("a changed meeting reads the plan once: the event is locked once, meetings, people and rooms are read once", async () => {
   const { eventId, actor } = await event()
-  const [hall, other] = [await room(), await room()]
+  const hall = await room()
+  const other = await room()
   await deputy(eventId)
   const all = { scopeText: "全体代表" }
   const made = await changePlan(createMeeting)(actor, ask(eventId, "一", "09:00-10:00", hall, all))
   if (!made.ok) throw new Error(made.refusal.code)
   const meetingId = made.value.id
-  const [from, to] = [minutesAt("14:00"), minutesAt("15:00")]
+  const from = minutesAt("14:00")
+  const to = minutesAt("15:00")
   const move = { eventId, meetingId, revision: 0, family: true, roomId: other, from, to }
   const moved = await statementsOf(async () =>
     expect(await changePlan(moveMeeting)(actor, move)).toMatchObject({ ok: true }),

@@ -11,8 +11,10 @@ import { ask, deputy, event, minutesAt, room } from "../meetings/stage"
 freshDatabase()
 
 test("a person wanted by two events at once is told in both, by title only", async () => {
-  const [one, other] = [await event(), await event()]
-  const [mine, theirs] = [await room(), await room()]
+  const one = await event()
+  const other = await event()
+  const mine = await room()
+  const theirs = await room()
   const person = await deputy(one.eventId)
   await deputy(other.eventId, person.personId)
   expect(
@@ -82,12 +84,21 @@ test("outside appointments and rooms that another event holds count, with their 
 
 test("bookings of the ordinary week count: a confidential one without its title, a request for people as not certain", async () => {
   const { eventId, actor } = await event()
-  const [hall, far] = [await room({ setUpMinutes: 10, clearAwayMinutes: 20 }), await room()]
+  const hall = await room({ setUpMinutes: 10, clearAwayMinutes: 20 })
+  const far = await room()
   const person = await deputy(eventId)
   const { venueId } = await db().room.findUniqueOrThrow({ where: { id: hall } })
   const row = (subjectKind: string, subjectId: string, [from, to]: [string, string], causeId: string, more = {}) => ({
-    ...{ subjectKind, subjectId, cause: "BOOKING", causeId, title: "人事谈话", venueId, ...more },
-    ...{ from: fromMinutes(minutesAt(from)), to: fromMinutes(minutesAt(to)), exclusive: subjectKind === "ROOM" },
+    subjectKind,
+    subjectId,
+    cause: "BOOKING",
+    causeId,
+    title: "人事谈话",
+    venueId,
+    ...more,
+    from: fromMinutes(minutesAt(from)),
+    to: fromMinutes(minutesAt(to)),
+    exclusive: subjectKind === "ROOM",
   })
   await db().occupancy.createMany({
     data: [

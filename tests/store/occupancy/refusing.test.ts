@@ -17,7 +17,8 @@ const all = { scopeText: "全体代表" }
 async function stage(severities: Record<string, string>, more: Record<string, unknown> = {}) {
   const { eventId, actor } = await event()
   await db().event.update({ where: { id: eventId }, data: { settings: { severities, ...more } } })
-  const [hall, other] = [await room(), await room()]
+  const hall = await room()
+  const other = await room()
   const person = await deputy(eventId)
   const make = (title: string, span: string, roomId: string, fields = {}) => {
     const wanted = ask(eventId, title, span, roomId, fields)
@@ -48,8 +49,13 @@ test("a person wanted twice is not saved where the rule refuses it, and nothing 
   const id = await made("二", "10:00-11:00", other, all)
   const move = (span: [string, string], revision: number) =>
     changePlan(moveMeeting)(actor, {
-      ...{ eventId, meetingId: id, revision, family: false, roomId: other },
-      ...{ from: minutesAt(span[0]), to: minutesAt(span[1]) },
+      eventId,
+      meetingId: id,
+      revision,
+      family: false,
+      roomId: other,
+      from: minutesAt(span[0]),
+      to: minutesAt(span[1]),
     })
   expect(await move(["09:59", "10:30"], 0)).toMatchObject(refused)
   expect(await move(["10:10", "10:30"], 0)).toMatchObject({ ok: true })

@@ -21,7 +21,8 @@ const NOW = new Date("2027-01-01T04:00:00Z")
 
 async function clash() {
   const { eventId, actor } = await event()
-  const [one, other] = [await room(), await room()]
+  const one = await room()
+  const other = await room()
   await deputy(eventId)
   const all = { scopeText: "全体代表" }
   expect((await createMeeting(actor, ask(eventId, "一", "09:00-10:00", one, all))).ok).toBe(true)

@@ -127,7 +127,8 @@ describe("by hand", () => {
   it("somebody taken off the list who has an appointment is still known to the office", async () => {
     const id = await created("陈十")
     const { personId } = await db().participation.findUniqueOrThrow({ where: { id } })
-    const [from, to] = [new Date("2027-01-12T01:00:00Z"), new Date("2027-01-12T02:00:00Z")]
+    const from = new Date("2027-01-12T01:00:00Z")
+    const to = new Date("2027-01-12T02:00:00Z")
     await db().occupancy.create({
       data: {
         subjectKind: "PERSON",
@@ -160,7 +161,8 @@ describe("groups", () => {
       if (!outcome.ok) throw new Error(outcome.refusal.code)
       return outcome.value.id
     }
-    const [east, west] = [await make("东山镇 代表团"), await make("西河镇代表团")]
+    const east = await make("东山镇 代表团")
+    const west = await make("西河镇代表团")
     const scope = { role: "ATTEND", kind: "GROUP", ref: "东山镇代表团" }
     await db().meeting.create({ data: { eventId, title: "审议", kind: "DELEGATION", scopes: { create: [scope] } } })
     expect((await groupsOf(eventId)).find(({ id }) => id === east)).toMatchObject({

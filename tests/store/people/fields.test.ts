@@ -36,7 +36,8 @@ it("door staff are sent the open fields of a person and nothing else", async () 
   const secret = { phone: "13800000001", email: "a@example.cn", diet: "halal", wheelchair: true, remark: "轮椅" }
   const made = await createParticipant(organiser, { eventId, ...person("赵一", { unit: "县医院", ...secret }) })
   expect(made.ok).toBe(true)
-  const [full, seen] = [await rosterFor(organiser, eventId), await rosterFor(door, eventId)]
+  const full = await rosterFor(organiser, eventId)
+  const seen = await rosterFor(door, eventId)
   expect(full?.rows[0]).toMatchObject({ unit: "县医院", ...secret })
   expect(seen?.rows[0]).toMatchObject({ name: "赵一", unit: "县医院" })
   const sent = seen?.rows[0]

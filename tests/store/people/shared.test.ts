@@ -42,7 +42,8 @@ describe("a person on the lists of two events", () => {
       ok: true,
       value: { kept: true },
     })
-    const [here, there] = [await detailsIn(first), await detailsIn(second)]
+    const here = await detailsIn(first)
+    const there = await detailsIn(second)
     expect(there?.personId).toBe(here?.personId)
     expect(here).toMatchObject({ email: DETAILS.email, unit: DETAILS.unit })
   })

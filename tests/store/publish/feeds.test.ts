@@ -110,14 +110,12 @@ describe("feeds", () => {
     const booking = (title: string, more: object) =>
       db().booking.create({
         data: {
-          ...{
-            roomId: room.id,
-            title,
-            startsAt: at("2027-01-20", "09:00"),
-            endsAt: at("2027-01-20", "10:00"),
-            ...by,
-            ...more,
-          },
+          roomId: room.id,
+          title,
+          startsAt: at("2027-01-20", "09:00"),
+          endsAt: at("2027-01-20", "10:00"),
+          ...by,
+          ...more,
           people: { create: { personId } },
         },
       })

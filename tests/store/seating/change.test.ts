@@ -82,7 +82,8 @@ describe("a late change from the proposals to the plan", () => {
   })
 
   it("two people decide at once: one is done, the other is told", async () => {
-    const [a, b] = [await on("0/4/10"), await on("0/5/10")]
+    const a = await on("0/4/10")
+    const b = await on("0/5/10")
     const asks = await Promise.all([
       ask(lateChange.parse({ absent: [a] }), "closeUp"),
       ask(lateChange.parse({ absent: [a, b] }), "closeUp"),
@@ -114,7 +115,8 @@ describe("a late change from the proposals to the plan", () => {
   })
 
   it("a locked person who drops out leaves, everybody else who is locked stays", async () => {
-    const [goes, stays] = [await on("0/4/10"), await on("0/5/10")]
+    const goes = await on("0/4/10")
+    const stays = await on("0/5/10")
     const locking = { eventId: own.eventId, planId, participationIds: [goes, stays], locked: true }
     expect(code(await setLocked(own.organiser, locking))).toBe("ok")
     const change = lateChange.parse({ absent: [goes] })

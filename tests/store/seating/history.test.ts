@@ -119,10 +119,8 @@ describe("the next session", () => {
 })
 
 describe("seats of earlier sessions from a spreadsheet", () => {
-  const [first, second] = [
-    csv("姓名,代表团,第几次会议,第几排,共几排", "崔毅,,1,3,12"),
-    csv("姓名,第几排", "不在名单,3"),
-  ]
+  const first = csv("姓名,代表团,第几次会议,第几排,共几排", "崔毅,,1,3,12")
+  const second = csv("姓名,第几排", "不在名单,3")
   const preview = async (file = first) => {
     const shown = await previewHistory(at.organiser, at.eventId, file, null)
     if (!shown.ok) throw new Error(shown.refusal.code)

@@ -56,7 +56,8 @@ const free = async (area: string): Promise<string[]> => {
 
 /** Whoever is in both halls sits on the same seat; nobody of the base's hall sits elsewhere in the follower's. */
 async function expectShared() {
-  const [there, here] = [await seats(own.plenary), await seats(own.second)]
+  const there = await seats(own.plenary)
+  const here = await seats(own.second)
   const apart = [...there].filter(([id, seatId]) => {
     const mine = here.get(id)
     return !onStage(seatId) && !onStage(mine) && mine !== seatId
@@ -116,7 +117,8 @@ describe("two plenaries that share their hall", () => {
 
   it("who does not come to this meeting alone leaves their seat empty here, whatever happens there, and comes back", async () => {
     await share()
-    const [there, here] = [await seats(own.plenary), await seats(own.second)]
+    const there = await seats(own.plenary)
+    const here = await seats(own.second)
     const [id, seatId] = [...there].find(([one, at]) => !onStage(at) && here.get(one) === at) ?? ["", ""]
     const change = lateChange.parse({ absent: [id] })
     const view = await lateChangeFor(own.organiser, own.eventId, own.second, change)
@@ -150,7 +152,8 @@ describe("two plenaries that share their hall", () => {
 
   it("a seat that is closed here is not followed, and is again when it was mended", async () => {
     await share()
-    const [there, here] = [await seats(own.plenary), await seats(own.second)]
+    const there = await seats(own.plenary)
+    const here = await seats(own.second)
     const [id, seatId] = [...there].find(([one, at]) => !onStage(at) && here.get(one) === at) ?? ["", ""]
     const change = lateChange.parse({ absent: [id], broken: [seatId] })
     const view = await lateChangeFor(own.organiser, own.eventId, own.second, change)

@@ -60,7 +60,8 @@ async function aMeeting(roomId: string, from: string, to: string, title = "审�
   const event = await db().event.create({
     data: { title: "会", shortTitle: "会", startsOn: "2027-01-12", endsOn: "2027-01-15" },
   })
-  const [startsAt, endsAt] = [new Date(`2027-01-12T${from}:00Z`), new Date(`2027-01-12T${to}:00Z`)]
+  const startsAt = new Date(`2027-01-12T${from}:00Z`)
+  const endsAt = new Date(`2027-01-12T${to}:00Z`)
   const meeting = await db().meeting.create({
     data: { eventId: event.id, title, kind: "OTHER", startsAt, endsAt, roomId },
   })
@@ -216,7 +217,8 @@ describe("rooms and venues", () => {
 
   test("a booked room is not deleted, and its bookings keep their margins with the room's", async () => {
     const { roomId, input } = await aRoom()
-    const [startsAt, endsAt] = [new Date("2027-01-12T01:00:00Z"), new Date("2027-01-12T02:00:00Z")]
+    const startsAt = new Date("2027-01-12T01:00:00Z")
+    const endsAt = new Date("2027-01-12T02:00:00Z")
     const booking = await db().booking.create({
       data: { roomId, title: "主任会议", startsAt, endsAt, bookedById: "u", bookedByName: "周海燕" },
     })

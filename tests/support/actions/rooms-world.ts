@@ -36,8 +36,15 @@ export async function makeRoomsWorld({ venueId, personId, bookedById }: Made): P
     { id: id(302), days: 37, seriesId, recurrenceId: `${ahead(37)}T09:00` },
   ]
   const hold = (subjectKind: string, subjectId: string, cause: string, causeId: string, days: number) => ({
-    ...{ subjectKind, subjectId, cause, causeId, title: "例会", exclusive: subjectKind === "ROOM" },
-    ...{ from: at(days, 1), to: at(days, 2), createdById: bookedById },
+    subjectKind,
+    subjectId,
+    cause,
+    causeId,
+    title: "例会",
+    exclusive: subjectKind === "ROOM",
+    from: at(days, 1),
+    to: at(days, 2),
+    createdById: bookedById,
   })
   for (const { days, ...row } of rows) {
     await db().booking.create({

@@ -7,7 +7,7 @@ import { STILL_TOO_LONG } from "./still-too-long"
 type Law = { readonly name: string; readonly broken: (modules: readonly Module[]) => string[] }
 
 const isPrisma = (target: string): boolean =>
-  target.startsWith("lib/generated/") ||
+  target.startsWith("lib/generated/prisma/") ||
   target.startsWith("@prisma/") ||
   target === "prisma" ||
   /^lib\/platform\/db(\.ts)?$/.test(target)
@@ -161,7 +161,15 @@ const counts: Law = {
   broken: (modules) => modules.flatMap(({ file, source }) => (/_count: \{ select:/.test(source) ? [file] : [])),
 }
 
+/** `{ ...{ a, b } }` and `const [a, b] = [1, 2]` only save lines. */
+const PACKED = /(?<!\{)\.\.\.\{\s|\b(?:const|let) \[\w+(?:, \w+)+\] = \[(?!\.\.\.)[^[\]]*\]$/m
+const plain: Law = {
+  name: "values are written one by one",
+  broken: (modules) => modules.flatMap(({ file, source }) => (PACKED.test(source) ? [file] : [])),
+}
+
 export const LAWS: readonly Law[] = [
+  plain,
   layers,
   purity,
   prisma,

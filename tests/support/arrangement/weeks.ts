@@ -29,7 +29,8 @@ type Week = { name: string; delegations: number; each: number; lines: readonly s
 const WEEKS: readonly Week[] = [
   {
     name: "a town, everything from the first morning",
-    ...{ delegations: 6, each: 12 },
+    delegations: 6,
+    each: 12,
     lines: [
       "1 09:00-09:40 PREPARATORY all hall",
       "1 09:50-10:20 PRESIDIUM presidium stage",
@@ -40,7 +41,8 @@ const WEEKS: readonly Week[] = [
   },
   {
     name: "a county, a chain said by hand",
-    ...{ delegations: 9, each: 25 },
+    delegations: 9,
+    each: 25,
     lines: [
       "1 10:00-10:40 PREPARATORY all hall",
       "1 10:40-11:10 PRESIDIUM presidium hall in 0",
@@ -54,7 +56,8 @@ const WEEKS: readonly Week[] = [
   },
   {
     name: "a city, the opening in the afternoon",
-    ...{ delegations: 16, each: 30 },
+    delegations: 16,
+    each: 30,
     lines: [
       "1 08:30-09:30 PREPARATORY all hall",
       "1 09:45-10:30 PRESIDIUM presidium stage",
@@ -71,7 +74,8 @@ const WEEKS: readonly Week[] = [
   },
   {
     name: "a town that has a second hall",
-    ...{ delegations: 8, each: 15 },
+    delegations: 8,
+    each: 15,
     lines: [
       "1 08:30-09:10 PREPARATORY all hall",
       "1 09:10-09:40 PRESIDIUM presidium hall in 0",
@@ -84,7 +88,8 @@ const WEEKS: readonly Week[] = [
   },
   {
     name: "a province, 3,000 people and 114 meetings",
-    ...{ delegations: 35, each: 86 },
+    delegations: 35,
+    each: 86,
     lines: [
       "1 09:00-09:40 PREPARATORY all hall",
       "1 10:00-10:40 PRESIDIUM presidium stage",
@@ -111,16 +116,24 @@ function meetingsOf(line: string, place: number, { delegations }: Week): Meeting
   const [day = "", span = "", kind = "", who = "", roomId = "", link = "", other = ""] = line.split(" ")
   const [from, to] = span.split("-").map((clock) => weekTime(Number(day), clock))
   const plain: MeetingPlan = {
-    ...{
-      id: `${place}`,
-      eventId: "e",
-      parentId: link === "in" ? other : null,
-      code: `${place}`,
-      title: usualWord(kind),
-      kind,
-    },
-    ...{ from: from ?? null, to: to ?? null, roomId, layout: "", scopeText: who, chairText: "", note: "", dress: "" },
-    ...{ position: place * 100, cancelled: false, revision: 0, agenda: [] },
+    id: `${place}`,
+    eventId: "e",
+    parentId: link === "in" ? other : null,
+    code: `${place}`,
+    title: usualWord(kind),
+    kind,
+    from: from ?? null,
+    to: to ?? null,
+    roomId,
+    layout: "",
+    scopeText: who,
+    chairText: "",
+    note: "",
+    dress: "",
+    position: place * 100,
+    cancelled: false,
+    revision: 0,
+    agenda: [],
     scopes: [{ role: "ATTEND", ...(WHO[who] ?? { kind: "TEXT", ref: who, participationId: null }) }],
     waitsFor: link === "after" ? [{ meetingId: other, minutes: 10, days: 0 }] : [],
   }
@@ -130,7 +143,10 @@ function meetingsOf(line: string, place: number, { delegations }: Week): Meeting
     { ...plain, from: null, to: null, roomId: null, scopes: [] },
     ...numbers(delegations).map((index) => ({
       ...plain,
-      ...{ id: `${place}.${index}`, parentId: plain.id, position: plain.position + index, roomId: `room${index}` },
+      id: `${place}.${index}`,
+      parentId: plain.id,
+      position: plain.position + index,
+      roomId: `room${index}`,
       scopes: [scope(groupName(index))],
     })),
   ]
@@ -148,12 +164,10 @@ function planOf(week: Week): ConflictPlan {
     participants: numbers(people).map((index) => {
       const group = index % week.delegations
       return person(`p${index}`, {
-        ...{
-          groupId: `g${group}`,
-          groupName: groupName(group),
-          groupShortName: `${group + 1}团`,
-          groupPosition: group,
-        },
+        groupId: `g${group}`,
+        groupName: groupName(group),
+        groupShortName: `${group + 1}团`,
+        groupPosition: group,
         duty: index < week.delegations ? "团长" : "",
         presidiumDuty: index < week.delegations * 3 ? "成员" : "",
       })

@@ -25,7 +25,13 @@ export const banquetHall = (
   )
 
 export const guest = (id: string, over: Partial<TablePerson> = {}): TablePerson => ({
-  ...{ id, name: id, category: "DEPUTY", groupId: null, leads: false, rank: null, diet: "" },
+  id,
+  name: id,
+  category: "DEPUTY",
+  groupId: null,
+  leads: false,
+  rank: null,
+  diet: "",
   ...over,
 })
 
@@ -40,6 +46,11 @@ export const banquetAsk = (
   people: readonly TablePerson[],
   over: Partial<Omit<TablesInput, "settings">> & { settings?: Partial<TableSettings> } = {},
 ): TablesInput => ({
-  ...{ geometry, people, wishes: [], seats: [], knowsDiets: true, ...over },
+  geometry,
+  people,
+  wishes: [],
+  seats: [],
+  knowsDiets: true,
+  ...over,
   settings: tableSettings.parse(over.settings ?? {}),
 })

@@ -16,7 +16,8 @@ export default async function OwnDataPage({ params }: Props) {
   const { link } = await params
   const delegate = await requireDelegate(link)
   const { t, locale } = await ownWords()
-  const [privacy, actions] = [wordsFor(locale, "privacy"), auditWords(locale)]
+  const privacy = wordsFor(locale, "privacy")
+  const actions = auditWords(locale)
   const lines = await heldForDelegate(delegate, locale, ({ action }) => actions.action(action))
   const sections = [...new Set(lines.map(([section]) => section))]
   return (

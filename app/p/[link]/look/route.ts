@@ -15,7 +15,8 @@ export const GET = route(
     const asked = new URL(request.url).searchParams
     const response = new NextResponse(null, { status: 303, headers: { Location: `/p/${encodeURIComponent(link)}` } })
     const keep = { maxAge: 365 * 86_400, sameSite: "lax", httpOnly: true, secure: secureCookies() } as const
-    const [size, language] = [asked.get("size"), asked.get("language")]
+    const size = asked.get("size")
+    const language = asked.get("language")
     if (isTextSize(size)) response.cookies.set(SIZE_COOKIE, size, { ...keep, path: "/p" })
     if (isLocale(language)) {
       response.cookies.set(LOCALE_COOKIE, language, { ...keep, path: "/" })

@@ -14,8 +14,14 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
   const manifest = {
     name: `${part.event.shortTitle} · ${wordsFor(delegate.language, "delegate")("title")}`,
     short_name: part.event.shortTitle,
-    ...{ id: page, start_url: page, scope: page, display: "minimal-ui", lang: delegate.language },
-    ...{ background_color: "#fbfaf7", theme_color: "#fbfaf7", icons: [icon(192), icon(512)] },
+    id: page,
+    start_url: page,
+    scope: page,
+    display: "minimal-ui",
+    lang: delegate.language,
+    background_color: "#fbfaf7",
+    theme_color: "#fbfaf7",
+    icons: [icon(192), icon(512)],
   }
   return new Response(JSON.stringify(manifest), {
     headers: { "Content-Type": "application/manifest+json; charset=utf-8", "Cache-Control": "private, no-store" },

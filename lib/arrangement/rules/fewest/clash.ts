@@ -41,8 +41,10 @@ const sticksOut = (inner: Spot, innerEnd: number, outer: Spot, outerEnd: number)
 
 /** True when two pieces cannot be at these places at the same time. */
 export function clashes(ground: Ground, i: number, a: Spot, j: number, b: Spot): boolean {
-  const [one, other] = [ground.pieces[i] as Piece, ground.pieces[j] as Piece]
-  const [aEnd, bEnd] = [a.from + one.length, b.from + other.length]
+  const one = ground.pieces[i] as Piece
+  const other = ground.pieces[j] as Piece
+  const aEnd = a.from + one.length
+  const bEnd = b.from + other.length
   const tie = ground.tie(i, j)
   if (a.room >= 0 && a.room === b.room) {
     const { before, after } = ground.margins[a.room] as Ground["margins"][number]

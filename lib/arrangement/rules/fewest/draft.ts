@@ -45,7 +45,8 @@ export type Draft = {
 export const firstUp =
   (nearest: boolean) =>
   (a: Draft, b: Draft): number => {
-    const [nearer, further] = [a.atLeast.minutes - b.atLeast.minutes, b.placed.length - a.placed.length]
+    const nearer = a.atLeast.minutes - b.atLeast.minutes
+    const further = b.placed.length - a.placed.length
     return compareMoves(a.atLeast, b.atLeast) || (nearest ? nearer || further : further || nearer)
   }
 

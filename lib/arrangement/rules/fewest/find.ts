@@ -57,7 +57,8 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
     looks += NOTED
     const open = apart(pairs, placed, must)
     const later = open.map(([one, other]) => {
-      const [a, b] = [costOfMoving(pieces, [one]), costOfMoving(pieces, [other])]
+      const a = costOfMoving(pieces, [one])
+      const b = costOfMoving(pieces, [other])
       return a.people < b.people ? a : b
     })
     queue.put({ placed, must, cost, atLeast: later.reduce(sum, cost), next: null })
@@ -91,7 +92,9 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
   const lookedAt = (draft: Draft): Draft | null => {
     const open = apart(pairs, draft.placed, draft.must)
     const moving = new Set([...draft.placed.map((one) => one.piece), ...draft.must, ...open.flat()])
-    let [next, fewest, atLeast] = [-1, Number.POSITIVE_INFINITY, draft.atLeast]
+    let next = -1
+    let fewest = Number.POSITIVE_INFINITY
+    let atLeast = draft.atLeast
     let crowded = false
     for (const piece of draft.must) {
       const [count, least] = outlook(draft, piece, moving)

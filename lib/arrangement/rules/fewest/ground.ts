@@ -64,7 +64,8 @@ export function groundOf(ask: FewestAsk): { ground: Ground; places: Places } {
     pieces,
     tie: tiesOf(pieces, orderPairs(plan, wishes.keepOrder), prepared, ask.tolerated),
     margins: rooms.map((room) => ({ before: room.setUpMinutes, after: room.clearAwayMinutes })),
-    ...{ way, venues: venues.size },
+    way,
+    venues: venues.size,
     meals: days.map((day) =>
       wishes.keepMeals
         ? mealsOn(plan, dayNumber(day.from, zone)).filter((meal) => !eating.some((one) => overlaps(one, meal)))

@@ -3,7 +3,8 @@ export function smallestFirst<T>(compare: (a: T, b: T) => number) {
   const items: { value: T; turn: number }[] = []
   let turn = 0
   const before = (i: number, j: number): boolean => {
-    const [a, b] = [items[i] as (typeof items)[number], items[j] as (typeof items)[number]]
+    const a = items[i] as (typeof items)[number]
+    const b = items[j] as (typeof items)[number]
     return (compare(a.value, b.value) || a.turn - b.turn) < 0
   }
   const swap = (i: number, j: number): void => {
@@ -27,7 +28,8 @@ export function smallestFirst<T>(compare: (a: T, b: T) => number) {
       if (!first || !last || items.length === 0) return first?.value
       items[0] = last
       for (let at = 0; ; ) {
-        const [left, right] = [2 * at + 1, 2 * at + 2]
+        const left = 2 * at + 1
+        const right = 2 * at + 2
         let least = at
         if (left < items.length && before(left, least)) least = left
         if (right < items.length && before(right, least)) least = right

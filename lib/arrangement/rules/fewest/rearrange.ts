@@ -24,8 +24,10 @@ function toSolve(unwelcome: readonly Finding[], pieces: readonly Piece[], at: Re
   const pairs: [number, number][] = []
   const fixed = new Set<string>()
   for (const { a, b } of unwelcome) {
-    const [one, other] = [at.get(a) ?? -1, at.get(b ?? "") ?? -1]
-    const [mayOne, mayOther] = [pieces[one]?.free, pieces[other]?.free]
+    const one = at.get(a) ?? -1
+    const other = at.get(b ?? "") ?? -1
+    const mayOne = pieces[one]?.free
+    const mayOther = pieces[other]?.free
     if (!mayOne && !mayOther) fixed.add(a)
     else if (mayOne && mayOther) pairs.push([one, other])
     else must.add(mayOne ? one : other)

@@ -5,9 +5,14 @@ import type { Piece, Tie } from "./pieces"
 
 /** Whether somebody is at both, and whether somebody is required at both. */
 function sharing({ slot: a }: Piece, { slot: b }: Piece): Pick<Tie, "shared" | "hard"> {
-  let [i, j, shared, needA, needB] = [0, 0, false, false, false]
+  let i = 0
+  let j = 0
+  let shared = false
+  let needA = false
+  let needB = false
   while (i < a.people.length && j < b.people.length && !(needA && needB)) {
-    const [one, other] = [a.people[i] as number, b.people[j] as number]
+    const one = a.people[i] as number
+    const other = b.people[j] as number
     if (one === other) {
       shared = true
       needA ||= !a.optional?.has(one)
@@ -34,7 +39,8 @@ export function tiesOf(
   const covered = (inner: string, outer: string): boolean =>
     peopleOf(outer).length === 0 || isSubset(peopleOf(inner), peopleOf(outer))
   const make = (a: Piece, b: Piece): Tie | null => {
-    const [x, y] = [a.slot.meeting, b.slot.meeting]
+    const x = a.slot.meeting
+    const y = b.slot.meeting
     const inside = tree.ancestorsOf(a.id).includes(b.id) ? 1 : tree.ancestorsOf(b.id).includes(a.id) ? -1 : 0
     const loose = tolerated.has(`${a.id} ${b.id}`) || tolerated.has(`${b.id} ${a.id}`)
     const siblings = x !== null && y !== null && x.parentId !== null && x.parentId === y.parentId

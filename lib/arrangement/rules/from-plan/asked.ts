@@ -34,7 +34,8 @@ export type Asked = {
 
 /** The period of the lost room in minutes; null without a room, or when the period ends before it begins. */
 export function lossOf({ loss }: ArrangeForm, zone: string, title: string): Loss | null {
-  const [from, to] = [instantOf(loss.day, loss.from, zone), instantOf(loss.day, loss.to, zone)]
+  const from = instantOf(loss.day, loss.from, zone)
+  const to = instantOf(loss.day, loss.to, zone)
   if (loss.roomId === "" || !from || !to || from >= to) return null
   return { roomId: loss.roomId, from: toMinutes(from), to: toMinutes(to), title }
 }

@@ -21,7 +21,9 @@ export function movesOf(
   const byId = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
   const { grid, problem, roomIds, meetingIds, movable } = built
   return meetingIds.flatMap((meetingId, index): ProposedMove[] => {
-    const [assigned, now, meeting] = [assignments[index], problem.real?.now[index], byId.get(meetingId)]
+    const assigned = assignments[index]
+    const now = problem.real?.now[index]
+    const meeting = byId.get(meetingId)
     if (!assigned || !meeting || !movable[index]) return []
     const roomId = roomIds[assigned.room] ?? null
     const stays = now && now.start === assigned.start

@@ -23,7 +23,8 @@ export function proposalEffect(plan: ConflictPlan, moves: readonly ProposedMove[
   const before = prepare(plan)
   const now = findConflicts(plan, before)
   const then = moves.length === 0 ? now : findConflicts(planAfter(plan, moves))
-  const [nowIds, thenIds] = [new Set(now.map((one) => one.id)), new Set(then.map((one) => one.id))]
+  const nowIds = new Set(now.map((one) => one.id))
+  const thenIds = new Set(then.map((one) => one.id))
   const numbers = new Set(moves.flatMap((move) => Array.from(before.peopleOf(move.meetingId))))
   return {
     solved: now.filter((one) => !thenIds.has(one.id)),

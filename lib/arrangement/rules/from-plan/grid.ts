@@ -19,7 +19,8 @@ const FINE = 5
 export function gridOf(zone: Zone, days: readonly string[], meetings: readonly MeetingPlan[]): PlanGrid {
   const used = meetings.flatMap(({ from }) => (from === null ? [] : [dayOf(fromMinutes(from), zone)]))
   const wanted = [...days, ...used].sort()
-  const [startsOn, endsOn] = [wanted[0] ?? "", wanted[wanted.length - 1] ?? ""]
+  const startsOn = wanted[0] ?? ""
+  const endsOn = wanted[wanted.length - 1] ?? ""
   const whole = eventDays({ startsOn, endsOn, zone })
   const base = whole[0]?.from ?? 0
   const even = meetings.every(({ from, to, minutes }) =>

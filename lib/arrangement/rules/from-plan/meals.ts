@@ -18,7 +18,8 @@ export function mealStretches(plan: ConflictPlan, grid: PlanGrid): Interval[] {
         ? []
         : [{ from: one.from, to: one.to }],
     )
-  const [busy, eating] = [inRole(BUSY), inRole(MEAL)]
+  const busy = inRole(BUSY)
+  const eating = inRole(MEAL)
   return grid.days.flatMap((day) =>
     mealsOn(plan, dayNumber(day.from, plan.zone)).flatMap((meal) => {
       if (eating.some((one) => overlaps(one, meal))) return []

@@ -42,7 +42,9 @@ function inOwnVenue(meeting: MeetingPlan, rows: Rows, plan: ConflictPlan): Rows 
  */
 function besideParent(meeting: MeetingPlan, parent: Timed, rows: Rows, plan: ConflictPlan, grid: PlanGrid): Rows {
   const venue = plan.rooms.find((room) => room.id === parent.roomId)?.venueId
-  const [minutes, from, to] = [(meeting.to ?? 0) - (meeting.from ?? 0), parent.from - grid.base, parent.to - grid.base]
+  const minutes = (meeting.to ?? 0) - (meeting.from ?? 0)
+  const from = parent.from - grid.base
+  const to = parent.to - grid.base
   const inside = (start: number): boolean => {
     const at = start * grid.grainMinutes
     return at >= to || (at >= from && at + minutes <= to)

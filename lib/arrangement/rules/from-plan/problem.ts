@@ -40,7 +40,8 @@ function busyTimes(prepared: Prepared, aside: readonly Timed[], grid: PlanGrid):
   ]
   return taken.flatMap(({ from, to, people }) => {
     const { start, length } = span(grid, from, to)
-    const [first, end] = [Math.max(0, start), Math.min(count, start + length)]
+    const first = Math.max(0, start)
+    const end = Math.min(count, start + length)
     return first < end ? Array.from(people, (person) => ({ person, from: first, to: end })) : []
   })
 }
@@ -93,7 +94,8 @@ export function problemOf(
       return { start: span(grid, meeting.from, meeting.to).start, room, weight }
     }),
     order: orderPairs(plan, wishes.keepOrder).flatMap(({ before, after, minutes, days }) => {
-      const [first, then] = [at.get(before), at.get(after)]
+      const first = at.get(before)
+      const then = at.get(after)
       if (first === undefined || then === undefined || !(movable[first] || movable[then])) return []
       return [{ before: first, after: then, gapGrains: Math.ceil(minutes / grid.grainMinutes), gapDays: days }]
     }),

@@ -48,7 +48,8 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
   if (one.postSize >= height * LOW_POST * POINTS_PER_MM) return one
   const characters = [...post]
   const breaks = characters.flatMap((_, at) => {
-    const [before, after] = [characters[at - 1] ?? "", characters[at] ?? ""]
+    const before = characters[at - 1] ?? ""
+    const after = characters[at] ?? ""
     if (at === 0 || /[、，。；）)·]/u.test(after) || /[（(]/u.test(before) || /[\w.]{2}/.test(before + after)) return []
     const uneven = Math.abs(at - characters.length / 2) / characters.length
     return [{ at, cost: uneven + (/[ 、，；）]/u.test(before) || after === " " ? 0 : 0.2) }]

@@ -18,12 +18,10 @@ export function cropTo(
 ): HallGeometry {
   const of = <T extends { area: string }>(things: readonly T[]): T[] => things.filter(({ area }) => areas.has(area))
   const stage = areas.has("stage") ? geometry.stage : null
-  const [seats, tables, fixtures, doors] = [
-    of(geometry.seats),
-    of(geometry.tables),
-    of(geometry.fixtures),
-    of(geometry.doors),
-  ]
+  const seats = of(geometry.seats)
+  const tables = of(geometry.tables)
+  const fixtures = of(geometry.fixtures)
+  const doors = of(geometry.doors)
   const marks = of(geometry.sectionMarks)
   const rowMarks = of(geometry.rowMarks)
   const lectern = stage && geometry.lectern
@@ -46,7 +44,8 @@ export function cropTo(
     : rowMarks.length > 0
       ? ROW_MARKS
       : BARE
-  const [left, top] = [-edge("x", "width", -1) - margin, -edge("y", "height", -1) - EDGE]
+  const left = -edge("x", "width", -1) - margin
+  const top = -edge("y", "height", -1) - EDGE
   const move = <T extends { x: number; y: number }>(thing: T): T => ({ ...thing, x: thing.x - left, y: thing.y - top })
   return {
     axis: geometry.axis - left,

@@ -45,7 +45,8 @@ const isRound = ({ seats = [], tables = [] }: Size): boolean =>
 /** The height in millimetres of a legend with these texts at this width. */
 function legendHeight(texts: readonly string[], paper: PaperSize, width: number): number {
   const { legend, line } = PAGES[paper]
-  let [lines, at] = [1, 0]
+  let lines = 1
+  let at = 0
   for (const text of texts) {
     const wide = 13.5 + (ems(text) * legend) / POINTS_PER_MM
     if (at > 0 && at + wide > width) [lines, at] = [lines + 1, 0]
@@ -87,7 +88,8 @@ export function chartScale(
       rows: glued ? sheets(geometry.height * y, sheetHeight) : 1,
     }
   }
-  const [lying, standing] = [laid(true), laid(false)]
+  const lying = laid(true)
+  const standing = laid(false)
   return lying.x * lying.y >= standing.x * standing.y ? lying : standing
 }
 

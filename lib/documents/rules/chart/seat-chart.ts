@@ -61,7 +61,8 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
   const { looks, lookOf } = looksFor(paper, [...drawn.taken.values()])
   const seats = chartSeats(paper, drawn, scale, lookOf)
   const { t } = paper
-  const [width, height] = [round(geometry.width * scale.x), round(geometry.height * scale.y)]
+  const width = round(geometry.width * scale.x)
+  const height = round(geometry.height * scale.y)
   const words = [
     paper.plan.event.title,
     drawn.section,
@@ -106,7 +107,8 @@ function chartSeats(
   return geometry.seats.map((seat) => {
     const id = taken.get(seat.id)
     const size = sizes.get(seatShape(seat)) ?? { w: 1, h: 1 }
-    const [w, h] = [round(size.w), round(size.h)]
+    const w = round(size.w)
+    const h = round(size.h)
     const person = companions.has(seat.id) ? paper.t("companion") : spacedName((id && people.get(id)?.name) || "")
     return {
       x: round(seat.x * scale.x - w / 2),

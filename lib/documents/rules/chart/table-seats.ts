@@ -46,8 +46,10 @@ function pushedOut({ seats, tables }: HallGeometry, { w, h }: TableSeat, ring: n
   return seats.map((seat) => {
     const table = byId.get(seat.table ?? "")
     if (!table) return seat
-    const [dx, dy] = [seat.x - table.x, seat.y - table.y]
-    const [halfWidth, halfHeight] = [table.width / 2, table.height / 2]
+    const dx = seat.x - table.x
+    const dy = seat.y - table.y
+    const halfWidth = table.width / 2
+    const halfHeight = table.height / 2
     if (table.shape === "round") {
       const reach = Math.hypot(dx, dy)
       const wide = Math.max(1, (halfWidth + w / 2 + GAP) / reach) * ring
@@ -77,7 +79,8 @@ function overlaps(seats: readonly Seat[], tables: readonly HallTable[], size: Ta
     for (let next = index + 1; next < boxes.length; next++) {
       const other = boxes[next]
       if (!other || other.y - box.y >= (box.h + tallest) / 2) return false
-      const [across, down] = [(box.w + other.w) / 2 - 0.01, (box.h + other.h) / 2 - 0.01]
+      const across = (box.w + other.w) / 2 - 0.01
+      const down = (box.h + other.h) / 2 - 0.01
       if (Math.abs(other.x - box.x) < across && other.y - box.y < down) return true
     }
     return false

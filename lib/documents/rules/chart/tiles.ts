@@ -14,9 +14,12 @@ export function cutIntoTiles(
   if (columns * rows === 1)
     return [{ x: 0, y: 0, w: width, h: height, column: 0, row: 0, seats: seats.map((_, index) => index), title: "" }]
   return Array.from({ length: rows * columns }, (_, index) => {
-    const [row, column] = [Math.floor(index / columns), index % columns]
-    const [x, y] = [column * (sheetWidth - OVERLAP), row * (sheetHeight - OVERLAP)]
-    const [w, h] = [Math.min(sheetWidth, width - x), Math.min(sheetHeight, height - y)]
+    const row = Math.floor(index / columns)
+    const column = index % columns
+    const x = column * (sheetWidth - OVERLAP)
+    const y = row * (sheetHeight - OVERLAP)
+    const w = Math.min(sheetWidth, width - x)
+    const h = Math.min(sheetHeight, height - y)
     const touches = (seat: ChartSeat): boolean => {
       const reach = seat.turn === 0 ? 0 : Math.max(seat.w, seat.h) / 2
       return (

@@ -32,7 +32,8 @@ export function seatsOn(paper: Paper, meetingId: string, kind: string, section: 
   const ids =
     kind === "sign-in" ? new Set([...meeting.chair, ...meeting.speak, ...meeting.attend]) : new Set(seats.keys())
   return [...ids].flatMap((id): Seats => {
-    const [person, seat] = [people.get(id), seats.get(id)]
+    const person = people.get(id)
+    const seat = seats.get(id)
     if (!person || (inSection && !(seat && inSection.has(seat.seatId)))) return []
     return [[id, person.name, seat ? seatWords(paper, seat) : ""]]
   })

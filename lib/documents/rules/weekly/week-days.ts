@@ -20,6 +20,7 @@ export function weekNumber(iso: string): { year: number; week: number } {
 
 /** From local midnight to the next, in minutes since the epoch. A day with a clock change has 1380 or 1500 minutes. */
 export function minutesOfDay(iso: string, zone: Zone): { from: number; to: number } {
-  const [from, to] = [instantOf(iso, "00:00", zone), instantOf(iso, "24:00", zone)]
+  const from = instantOf(iso, "00:00", zone)
+  const to = instantOf(iso, "24:00", zone)
   return { from: from ? toMinutes(from) : 0, to: to ? toMinutes(to) : 0 }
 }

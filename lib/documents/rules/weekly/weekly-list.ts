@@ -44,7 +44,8 @@ export function weeklyDocument(items: readonly WeeklyItem[], paper: WeeklyPaper)
   const { t, zone, locale } = paper
   const days = weekOf(paper.day)
   const spans = days.map((iso) => ({ iso, ...minutesOfDay(iso, zone) }))
-  const [first, last] = [spans[0], spans[6]]
+  const first = spans[0]
+  const last = spans[6]
   const shown = items
     .filter((item) => item.from < (last?.to ?? 0) && item.to > (first?.from ?? 0))
     .filter((item) => paper.confidential === "mark" || !item.confidential)
@@ -65,7 +66,8 @@ export function weeklyDocument(items: readonly WeeklyItem[], paper: WeeklyPaper)
     }
   })
   const needed = dayRows.map((day, index) => day.parts.length > 0 || isWorked(paper, day.iso, index))
-  const [start, end] = [Math.max(0, needed.indexOf(true)), needed.lastIndexOf(true)]
+  const start = Math.max(0, needed.indexOf(true))
+  const end = needed.lastIndexOf(true)
   const kept = end < 0 ? dayRows : dayRows.slice(start, end + 1)
   const { year, week } = weekNumber(paper.day)
   const [from, to] = dayRange(

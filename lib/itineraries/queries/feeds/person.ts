@@ -62,9 +62,15 @@ export async function personFeed(personId: string): Promise<PersonFeed | null> {
     take: 1000,
   })
   const bookings = rows.map((row) => ({
-    ...{ id: row.id, title: row.confidential ? "" : row.title, room: `${row.room.venue.name}·${row.room.name}` },
-    ...{ from: row.startsAt, to: row.endsAt, sequence: row.revision, stamp: row.decidedAt ?? row.createdAt },
-    ...{ cancelled: !HOLDING.includes(row.status), tentative: row.status === "REQUESTED" },
+    id: row.id,
+    title: row.confidential ? "" : row.title,
+    room: `${row.room.venue.name}·${row.room.name}`,
+    from: row.startsAt,
+    to: row.endsAt,
+    sequence: row.revision,
+    stamp: row.decidedAt ?? row.createdAt,
+    cancelled: !HOLDING.includes(row.status),
+    tentative: row.status === "REQUESTED",
   }))
   return { kind: "PERSON", title: person.name, language: await personLanguage(personId), parts, bookings }
 }

@@ -31,8 +31,15 @@ async function meetingLines(roomId: string, from: Date, to: Date): Promise<RoomL
     startsAt && endsAt
       ? [
           {
-            ...{ id, kind: "MEETING", from: startsAt, to: endsAt, tentative: false, sequence: revision },
-            ...{ title: titles.get(id) ?? "", cancelled: cancelledAt !== null, stamp: cancelledAt ?? createdAt },
+            id,
+            kind: "MEETING",
+            from: startsAt,
+            to: endsAt,
+            tentative: false,
+            sequence: revision,
+            title: titles.get(id) ?? "",
+            cancelled: cancelledAt !== null,
+            stamp: cancelledAt ?? createdAt,
           },
         ]
       : [],
@@ -43,13 +50,27 @@ async function bookingLines(roomId: string, from: Date, to: Date): Promise<RoomL
   const rows = await db().booking.findMany({
     where: { roomId, startsAt: { lt: to }, endsAt: { gt: from } },
     select: {
-      ...{ id: true, title: true, startsAt: true, endsAt: true, status: true, confidential: true },
-      ...{ revision: true, createdAt: true, decidedAt: true },
+      id: true,
+      title: true,
+      startsAt: true,
+      endsAt: true,
+      status: true,
+      confidential: true,
+      revision: true,
+      createdAt: true,
+      decidedAt: true,
     },
   })
   return rows.map(({ id, title, startsAt, endsAt, status, confidential, revision, createdAt, decidedAt }) => ({
-    ...{ id, kind: "BOOKING", title: confidential ? "" : title, from: startsAt, to: endsAt, sequence: revision },
-    ...{ cancelled: !HOLDING.includes(status), tentative: status === "REQUESTED", stamp: decidedAt ?? createdAt },
+    id,
+    kind: "BOOKING",
+    title: confidential ? "" : title,
+    from: startsAt,
+    to: endsAt,
+    sequence: revision,
+    cancelled: !HOLDING.includes(status),
+    tentative: status === "REQUESTED",
+    stamp: decidedAt ?? createdAt,
   }))
 }
 
@@ -58,8 +79,15 @@ async function blockLines(roomId: string, from: Date, to: Date): Promise<RoomLin
     where: { subjectKind: "ROOM", subjectId: roomId, cause: "CLOSURE", from: { lt: to }, to: { gt: from } },
   })
   return rows.map((row) => ({
-    ...{ id: row.id, kind: "CLOSURE", title: row.confidential ? "" : row.title, from: row.from, to: row.to },
-    ...{ cancelled: false, tentative: row.tentative, sequence: 0, stamp: row.createdAt },
+    id: row.id,
+    kind: "CLOSURE",
+    title: row.confidential ? "" : row.title,
+    from: row.from,
+    to: row.to,
+    cancelled: false,
+    tentative: row.tentative,
+    sequence: 0,
+    stamp: row.createdAt,
   }))
 }
 
@@ -71,7 +99,8 @@ async function blockLines(roomId: string, from: Date, to: Date): Promise<RoomLin
 export async function roomFeed(roomId: string, now: Date): Promise<RoomFeed | null> {
   const room = await db().room.findUnique({ where: { id: roomId }, include: { venue: { select: { name: true } } } })
   if (!room) return null
-  const [from, to] = [addDays(now, -BACK_DAYS), addDays(now, AHEAD_DAYS)]
+  const from = addDays(now, -BACK_DAYS)
+  const to = addDays(now, AHEAD_DAYS)
   const found = await Promise.all([meetingLines, bookingLines, blockLines].map((read) => read(roomId, from, to)))
   const lines = found.flat().sort((a, b) => a.from.getTime() - b.from.getTime() || (a.id < b.id ? -1 : 1))
   return { kind: "ROOM", title: `${room.venue.name}·${room.name}`, lines }

@@ -163,7 +163,8 @@ const roomAt = (roomId: string | null): RoomMatch => (roomId === null ? { kind: 
 /** What the file says of a meeting, with what it cannot say as it stands in the plan. */
 const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told => ({
   ...values,
-  ...{ layout: found?.layout ?? "", dress: found?.dress ?? "" },
+  layout: found?.layout ?? "",
+  dress: found?.dress ?? "",
   roomId: values.room.kind === "room" ? values.room.roomId : null,
 })
 

@@ -31,7 +31,12 @@ export function programmeFormat(bytes: Uint8Array): ProgrammeFormat | null {
 }
 
 const NOTHING = (format: ProgrammeFormat): Programme => ({
-  ...{ format, title: "", zone: null, meetings: [], notes: [], left: [] },
+  format,
+  title: "",
+  zone: null,
+  meetings: [],
+  notes: [],
+  left: [],
 })
 
 /**

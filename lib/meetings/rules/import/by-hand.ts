@@ -43,7 +43,8 @@ export function saidOf(
 
 /** The parts of a meeting entered by hand since the last import, in which the file differs. */
 export function partsByHand(entry: Told, found: MeetingPlan, imported: ImportedMeeting): Part[] {
-  const [here, file] = [partsOf(found), partsOf(entry)]
+  const here = partsOf(found)
+  const file = partsOf(entry)
   return PARTS.filter((part) => here[part] !== file[part] && here[part] !== (imported[part] ?? ""))
 }
 
@@ -59,8 +60,16 @@ export function withParts(entry: ScheduleEntry, found: MeetingPlan, parts: reado
   ]
   return {
     ...entry,
-    ...{ title: of("title").title, kind: of("kind").kind, from, to, roomId: of("room").roomId },
-    ...{ layout: of("layout").layout, scopeText: of("scope").scopeText, chairText: of("chair").chairText },
-    ...{ note: of("note").note, dress: of("dress").dress, scopes },
+    title: of("title").title,
+    kind: of("kind").kind,
+    from,
+    to,
+    roomId: of("room").roomId,
+    layout: of("layout").layout,
+    scopeText: of("scope").scopeText,
+    chairText: of("chair").chairText,
+    note: of("note").note,
+    dress: of("dress").dress,
+    scopes,
   }
 }

@@ -150,7 +150,9 @@ export function planImport(
     const before = view(found, parentCode)
     const known = imported.get(found.id)
     const byHand = (known ? partsByHand(whole, found, known) : []).map((field): HandChange & { field: Part } => ({
-      ...{ field, from: before[field], to: view(whole, whole.parentCode)[field] },
+      field,
+      from: before[field],
+      to: view(whole, whole.parentCode)[field],
       taken: isTaken(resolutions, said, field),
     }))
     const stays = byHand.flatMap(({ field, taken }) => (taken ? [] : field))

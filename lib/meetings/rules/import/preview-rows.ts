@@ -43,7 +43,11 @@ export function previewRows(read: ScheduleRead, plan: ScheduleImport, rooms: rea
     const entries = own.map(({ entry }) => entry)
     const known = entries.length > 0 ? readRowOf(entries, rooms) : { times, room: "", people: "" }
     return {
-      ...{ ...row, status, problems, changes, ...(byHand.length > 0 ? { byHand } : {}) },
+      ...row,
+      status,
+      problems,
+      changes,
+      ...(byHand.length > 0 ? { byHand } : {}),
       ...(entries.length + times.length > 0 ? { read: known } : {}),
     }
   })

@@ -73,7 +73,8 @@ const numbered = (code: string, n: number): string => (code === "" || n === 0 ? 
 
 /** Where a record stands in its file. */
 export const placeOf = ({ row, block, cell }: Omit<Place, "sheet">, sheet: number): Place => ({
-  ...{ sheet, row },
+  sheet,
+  row,
   ...(block ? { block } : {}),
   ...(cell ? { cell } : {}),
 })
@@ -115,7 +116,8 @@ export function readScheduleRow(
     context.rooms === null || isBlank(record.cells.room)
       ? []
       : roomsOf(text("venue"), text("room"), context.rooms, tell)
-  const [scopeText, chairText] = [text("scope"), text("chair")]
+  const scopeText = text("scope")
+  const chairText = text("chair")
   const scopes = meetingScopes(scopeText, chairText, context.roster)
   if (scopes.unknown.length > 0) tell("scope_unknown", "scope", { words: { list: scopes.unknown } }, "warning")
   if (scopes.away.length > 0) tell("scope_away", "scope", { names: { list: scopes.away } }, "warning")

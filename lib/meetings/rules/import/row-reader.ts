@@ -28,7 +28,8 @@ const LONGEST = 36 * 60
 /** The instant of a clock time on a day, in minutes. Times past 24:00 fall on the next day. */
 export function minutesAt(day: string, clock: number, zone: Zone, offset: number | null): number | null {
   const date = dayAfter(day, Math.floor(clock / DAY))
-  const [hour, minute] = [Math.floor((clock % DAY) / 60), clock % 60]
+  const hour = Math.floor((clock % DAY) / 60)
+  const minute = clock % 60
   const instant = instantOf(date, `${hour}:${String(minute).padStart(2, "0")}`, offset === null ? zone : "UTC")
   return instant === null ? null : toMinutes(instant) - (offset ?? 0)
 }

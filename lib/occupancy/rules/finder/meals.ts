@@ -65,7 +65,8 @@ function takenFrom(one: PeopleClass, window: MealWindow, from: number, to: numbe
   const starts = Int32Array.from(busy, (i) => one.from[i] as number)
   const ends = Int32Array.from(busy, (i) => one.to[i] as number)
   const all = Array.from({ length: busy.length + 1 }, (_, i) => i)
-  const [begin, end] = [withAt(starts, place, from), withAt(ends, place, to)]
+  const begin = withAt(starts, place, from)
+  const end = withAt(ends, place, to)
   return longestGap(window, all, all.length, begin, end).left < window.needed
 }
 

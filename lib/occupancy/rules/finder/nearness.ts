@@ -15,7 +15,8 @@ export function nearness({ prepared, ways, ask }: Finder, { room, venue }: RoomN
   const home = ways.numberOf(own === null ? null : (prepared.rooms.get(own)?.venueId ?? null))
   const all = 2 * (ask.required.length + ask.optional.length)
   const neighbours = moment.neighbours()
-  let [minutes, people] = [0, 0]
+  let minutes = 0
+  let people = 0
   for (const neighbour of neighbours) {
     const from = ways.numberOf(prepared.slots[neighbour.slot]?.venueId ?? null)
     minutes += neighbour.people * (neighbour.after ? ways.minutes(venue, from) : ways.minutes(from, venue))
@@ -35,7 +36,11 @@ export function nearness({ prepared, ways, ask }: Finder, { room, venue }: RoomN
     venueId === null || anchorRoom === room.id
       ? null
       : {
-          ...{ code: "near", roomId: anchorRoom, venueId, sameFloor, sameVenue },
+          code: "near",
+          roomId: anchorRoom,
+          venueId,
+          sameFloor,
+          sameVenue,
           minutes: from < 0 ? 0 : ways.minutes(from, venue),
         }
   return { way, sameFloor, sameVenue, reason }

@@ -19,7 +19,8 @@ export function neighboursAt(classes: readonly PeopleClass[], from: number, to: 
     let before = -1
     let latest = from - REACH
     for (let i = 0; i < one.from.length; i += 1) {
-      const [start, end] = [one.from[i] as number, one.to[i] as number]
+      const start = one.from[i] as number
+      const end = one.to[i] as number
       if ((one.venue[i] as number) < 0) continue
       if (start >= to) {
         if (start - to <= REACH) add(one.slot[i] as number, one.people.length, true)

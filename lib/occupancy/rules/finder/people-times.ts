@@ -85,8 +85,14 @@ export function presenceAt(
   venue: number,
 ): Presence {
   const found: Presence = {
-    ...{ busyRequired: 0, busyOptional: 0, lateRequired: 0, lateOptional: 0 },
-    ...{ cause: -1, lateCause: -1, needed: 0, gap: 0 },
+    busyRequired: 0,
+    busyOptional: 0,
+    lateRequired: 0,
+    lateOptional: 0,
+    cause: -1,
+    lateCause: -1,
+    needed: 0,
+    gap: 0,
   }
   let most = 0
   let mostLate = 0
@@ -96,7 +102,9 @@ export function presenceAt(
     let needed = 0
     let gap = 0
     for (let i = 0; i < one.from.length && (one.from[i] as number) < to + ways.longest; i += 1) {
-      const [start, end, place] = [one.from[i] as number, one.to[i] as number, one.venue[i] as number]
+      const start = one.from[i] as number
+      const end = one.to[i] as number
+      const place = one.venue[i] as number
       if (end <= from - ways.longest) continue
       if (start < to && from < end) {
         // A meeting may share people with its parent or children, but not across venues.

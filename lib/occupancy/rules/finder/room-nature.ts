@@ -55,7 +55,8 @@ function natureOf(room: RoomDto, ask: FinderAsk, used: number): Omit<RoomNature,
   const { layout, capacity } = seatsOf(room, ask.layout)
   const reasons: ForReason[] = []
   const against: AgainstReason[] = []
-  let [near, no] = [0, 0]
+  let near = 0
+  let no = 0
   if (ask.now?.roomId === room.id) reasons.push({ code: "here" })
   const short = ask.expected - capacity
   if (short > 0) {

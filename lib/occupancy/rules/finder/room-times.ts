@@ -78,7 +78,8 @@ export function roomTimes(ask: FinderAsk, prepared: Prepared): (roomId: string) 
 
 /** The index of the hold that overlaps [from, to) with set-up and clear-away; −1 = none. */
 export function holderAt(times: RoomTimes, from: number, to: number, before: number, after: number): number {
-  const [start, end] = [from - before, to + after]
+  const start = from - before
+  const end = to + after
   // The first hold that ends after the start, or follows one that does.
   let low = 0
   let high = times.latest.length

@@ -45,7 +45,8 @@ export function peopleSide(
 
   for (let i = 0; i < mine.people.length; i += 1) {
     const person = mine.people[i] as number
-    const [first, end] = [starts[person] as number, starts[person + 1] as number]
+    const first = starts[person] as number
+    const end = starts[person + 1] as number
     const later = firstFrom(itemFrom, first, end, mine.to)
     for (let at = later - 1; at >= first && (reach[at] as number) > mine.from; at -= 1) {
       const other = items[at] as number

@@ -54,8 +54,12 @@ export function roomSide(meeting: Timed, look: Lookup, view: Prepared): Finding[
   const kin = familyClaims(meeting, look, view)
   const { id, from, to, roomId } = meeting
   const alone: Claim = {
-    ...{ roomId, from: from - (room?.setUpMinutes ?? 0), to: to + (room?.clearAwayMinutes ?? 0) },
-    ...{ members: [{ id, from, to }], outsideTitle: null, tentative: false },
+    roomId,
+    from: from - (room?.setUpMinutes ?? 0),
+    to: to + (room?.clearAwayMinutes ?? 0),
+    members: [{ id, from, to }],
+    outsideTitle: null,
+    tentative: false,
   }
   const mine = kin?.claims.find((claim) => holds(claim, id)) ?? alone
   const found: Finding[] = []

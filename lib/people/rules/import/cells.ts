@@ -42,7 +42,8 @@ const SEVERAL = /\p{Script=Han}{2,4}\s*[、,，;；/\n]\s*\p{Script=Han}{2,4}/u
  */
 export function wholeName(family: Cell | undefined, given: Cell | undefined): Cell {
   if (isBlank(given) || isFormula(given) || isFormula(family)) return family ?? null
-  const [last, first] = [textOf(family).trim(), textOf(given).trim()]
+  const last = textOf(family).trim()
+  const first = textOf(given).trim()
   if (last === "") return first
   const chinese = /\p{Script=Han}/u.test(last + first)
   if (chinese ? last !== first && last.endsWith(first) : last.split(/\s+/).includes(first)) return last

@@ -32,7 +32,8 @@ export function changesOf(
 ): { changes: FieldChange[]; byHand: HandChange[] } {
   const [changes, hand]: [FieldChange[], HandChange[]] = [[], []]
   const compare = (field: FieldName): void => {
-    const [from, to] = [asText(person[field]), asText(values[field])]
+    const from = asText(person[field])
+    const to = asText(values[field])
     if (from === to || ((field === "sex" || field === "ethnicity") && to === "")) return
     const entered = isByHand(person, imported, field)
     if (entered) hand.push({ field, from, to, taken: taken(field) })

@@ -58,7 +58,8 @@ export function matchRows(
   const asked = groupedBy(sound, ({ values: v }) => identity(v.name, v.category, v.groupName, v.unit))
   for (const [key, sameRows] of asked) {
     const same = people.get(key) ?? []
-    const [row, person] = [sameRows[0], same[0]]
+    const row = sameRows[0]
+    const person = same[0]
     if (!row || !person || sameRows.length > 1 || same.length > 1) continue
     if (open.has(row) && free.has(person.id)) settle(row, person)
   }

@@ -44,7 +44,8 @@ export function blockLine(ground: LineGround, key: string, waiting: readonly str
  * be disconnected.
  */
 function mustBeFull({ slots }: LineGround, runs: readonly Run[], index: number): boolean {
-  const [here, next] = [runs[index]?.slots ?? [], runs[index + 1]?.slots ?? []]
+  const here = runs[index]?.slots ?? []
+  const next = runs[index + 1]?.slots ?? []
   const front = here.some((seatId) => slots.seatOf.get(seatId)?.rowIndex === 0)
   return front || (index === runs.length - 2 && next.length < here.length)
 }

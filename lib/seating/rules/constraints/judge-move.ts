@@ -45,7 +45,8 @@ export function bindingsOf(sitting: Sitting, requirements: Requirements, id: str
 }
 
 function moved(sitting: Sitting, moves: readonly SeatMove[]): Sitting {
-  const [seatOf, takenBy] = [new Map(sitting.seatOf), [...sitting.takenBy]]
+  const seatOf = new Map(sitting.seatOf)
+  const takenBy = [...sitting.takenBy]
   for (const { participationId } of moves) {
     const seat = seatOf.get(participationId)
     if (seat !== undefined) takenBy[seat] = null

@@ -42,7 +42,8 @@ function minimal(ground: Ground, kept: readonly Element[], some: readonly Elemen
   if (kept.length > 0 && refute(ground, kept, budget)) return []
   if (some.length === 1) return [...some]
   const middle = some.length >> 1
-  const [first, second] = [some.slice(0, middle), some.slice(middle)]
+  const first = some.slice(0, middle)
+  const second = some.slice(middle)
   const ofSecond = minimal(ground, [...kept, ...first], second, budget)
   const ofFirst = minimal(ground, [...kept, ...ofSecond], first, budget)
   return [...ofFirst, ...ofSecond]

@@ -61,7 +61,8 @@ function stepTo({ placed, fixed }: Board, id: string, seat: number): Change[] | 
 
 /** The distance of two seats. A row counts as three seats, another floor as very far. */
 export function wayBetween({ index }: Placed, a: number, b: number): number {
-  const [from, to] = [index.seats[a], index.seats[b]]
+  const from = index.seats[a]
+  const to = index.seats[b]
   if (!from || !to) return Number.MAX_SAFE_INTEGER
   const floors = from.area === to.area ? 0 : 10_000
   return floors + Math.abs(from.x - to.x) + 3 * Math.abs(from.y - to.y)

@@ -38,7 +38,8 @@ export function fillingSequence<S extends WalkedSeat>(seats: readonly S[], order
 /** The middle of a block: halfway between its leftmost and rightmost seats. */
 export function middleOf(seats: readonly WalkedSeat[]): number {
   const first = seats[0]?.seat.x ?? 0
-  let [left, right] = [first, first]
+  let left = first
+  let right = first
   for (const { seat } of seats) {
     left = Math.min(left, seat.x)
     right = Math.max(right, seat.x)

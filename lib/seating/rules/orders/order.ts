@@ -63,7 +63,8 @@ function withHands(places: readonly BarePlace[]): OrderPlace[] {
     const first = places.find(({ side, number, role }) => side === place.side && number === 1 && role !== "interpreter")
     const angle = ((first?.angle ?? 0) * Math.PI) / 180
     const across = (place.x - (first?.x ?? 0)) * -Math.cos(angle) + (place.y - (first?.y ?? 0)) * -Math.sin(angle)
-    const [x, y] = [exact(place.x), exact(place.y)]
+    const x = exact(place.x)
+    const y = exact(place.y)
     return { ...place, x, y, hand: across > STRAIGHT ? "left" : across < -STRAIGHT ? "right" : "centre" }
   })
 }

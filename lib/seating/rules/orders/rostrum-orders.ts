@@ -28,7 +28,8 @@ function platform(places: readonly OrderPlace[]): OrderFurniture[] {
   const top = Math.min(0, ...rows)
   const desks = rows.map((y): OrderFurniture => {
     const xs = places.filter((one) => one.y === y).map(({ x }) => x)
-    const [left, right] = [Math.min(...xs), Math.max(...xs)]
+    const left = Math.min(...xs)
+    const right = Math.max(...xs)
     return { kind: "desk", x: (left + right) / 2, y: y + 0.62, width: right - left + 1, height: 0.18 }
   })
   const height = 2.1 - top

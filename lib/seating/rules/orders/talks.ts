@@ -42,7 +42,10 @@ const talks = (key: "talksLong" | "talksEnd", guest: Line, host: Line): Order =>
 function tableAndDoor(places: readonly OrderPlace[]): OrderFurniture[] {
   const xs = places.map(({ x }) => x)
   const ys = places.map(({ y }) => y)
-  const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
+  const left = Math.min(...xs)
+  const right = Math.max(...xs)
+  const top = Math.min(...ys)
+  const bottom = Math.max(...ys)
   const lying = Math.abs(bottom - top - 2 * HALF) < 0.01
   return [
     {

@@ -28,7 +28,8 @@ export function seatDifferences(before: SeatedList, after: SeatedList): SeatDiff
   const names = displayNames([...known.values()])
   const found: { difference: SeatDifference; person: Participant }[] = []
   for (const [id, person] of known) {
-    const [was, is] = [seatsBefore.get(id), seatsAfter.get(id)]
+    const was = seatsBefore.get(id)
+    const is = seatsAfter.get(id)
     if (!was && !is) continue
     const earlier = was && is ? old.get(id) : undefined
     const nameBefore = earlier && earlier.name !== person.name ? earlier.name : null

@@ -7,7 +7,8 @@ import type { Turn } from "./turn"
  * even if the order runs down the columns (handbook §1.5: 纵向排列). After T sessions, everybody has sat in front.
  */
 export function inBands<S extends WalkedSeat>(walk: readonly S[], { sessionsInTerm }: Turn): S[] {
-  let [first, last] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+  let first = Number.POSITIVE_INFINITY
+  let last = Number.NEGATIVE_INFINITY
   for (const { row } of walk) {
     first = Math.min(first, row)
     last = Math.max(last, row)

@@ -20,7 +20,8 @@ export function deputySeats(
   const areas = [...new Set(geometry.seats.map((seat) => seat.area))]
   const depth = (seat: Seat): number => areas.indexOf(seat.area) * 10_000 + seat.rowIndex
   const sitting = seats.flatMap(({ seatId, participationId }) => {
-    const [seat, person] = [seatOf.get(seatId), personOf.get(participationId)]
+    const seat = seatOf.get(seatId)
+    const person = personOf.get(participationId)
     return seat && seat.area !== "stage" && person?.category === "DEPUTY" ? [{ seat, person }] : []
   })
   const depths = [...new Set(sitting.map(({ seat }) => depth(seat)))].sort((a, b) => a - b)

@@ -71,7 +71,14 @@ export function compileTables(problem: TableProblem): CompiledTables {
   const soft = rules.flatMap((rule) => (rule.weight === "hard" ? [] : [rule.weight]))
   const heaviest = Math.max(1, ...soft)
   return {
-    ...{ layout, guests, width, unary, counts, shareOne, fixed, heaviest },
+    layout,
+    guests,
+    width,
+    unary,
+    counts,
+    shareOne,
+    fixed,
+    heaviest,
     ...profiles(marks, guests),
     ...movable(layout, guests, fixed),
     alike: alikeLists(rules, guests, fixed),

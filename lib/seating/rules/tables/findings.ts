@@ -57,8 +57,11 @@ function ruleFindings({ problem, guests, rings }: BuiltTables): TableFinding[] {
     const largest = Math.max(0, ...room)
     if (group.guests.length > largest)
       findings.push({
-        ...{ code: "together_too_many", wishes: [group.id], names: names(group.guests) },
-        ...{ people: group.guests.length, seats: largest },
+        code: "together_too_many",
+        wishes: [group.id],
+        names: names(group.guests),
+        people: group.guests.length,
+        seats: largest,
       })
     const common = group.guests.reduce<readonly number[]>(
       (tables, guest) => tables.filter((table) => open.get(guest)?.includes(table)),
@@ -77,8 +80,11 @@ function ruleFindings({ problem, guests, rings }: BuiltTables): TableFinding[] {
     const tables = new Set(group.guests.flatMap((guest) => open.get(guest) ?? [])).size
     if (group.guests.length > tables)
       findings.push({
-        ...{ code: "apart_too_few_tables", wishes: [group.id], names: names(group.guests) },
-        ...{ people: group.guests.length, tables },
+        code: "apart_too_few_tables",
+        wishes: [group.id],
+        names: names(group.guests),
+        people: group.guests.length,
+        tables,
       })
   }
   return findings

@@ -20,8 +20,7 @@ export function layTables(built: BuiltTables, before: readonly SeatingSeat[], at
     if (isUnchanged(ring, here, was)) return here.flatMap((person) => was.get(person.id) ?? [])
     const held = here.flatMap(({ id }): SeatingSeat[] => {
       const named = built.main.get(id)
-      if (named)
-        return [{ ...{ participationId: id, seatId: named.seatId, locked: false }, reason: placeReason(ring, named) }]
+      if (named) return [{ participationId: id, seatId: named.seatId, locked: false, reason: placeReason(ring, named) }]
       const known = settled.has(id) ? was.get(id) : undefined
       return known ? [known] : []
     })
@@ -53,7 +52,10 @@ const isUnchanged = (ring: TableRing, here: readonly TablePerson[], was: Readonl
 type As = { as: Extract<SeatReason, { code: "table_place" }>["as"]; place: number }
 
 const placeReason = (ring: TableRing, { as, place }: As): SeatReason => ({
-  ...{ code: "table_place", table: ring.table.label, as, place },
+  code: "table_place",
+  table: ring.table.label,
+  as,
+  place,
 })
 
 /** Puts the host on the host's seat if it is free, and the others outwards on the free seats. */

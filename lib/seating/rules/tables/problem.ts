@@ -62,7 +62,8 @@ export function buildTables(input: TablesInput): BuiltTables {
     )
   const forDiets = new Set([...dietTables("halal"), ...dietTables("vegetarian")])
   for (const { participationId, seatId, locked } of seats) {
-    const [guest, seat] = [guestAt.get(participationId), seatAt.get(seatId)]
+    const guest = guestAt.get(participationId)
+    const seat = seatAt.get(seatId)
     if (guest === undefined || seat === undefined) continue
     now[seat] = guest
     tableNow[guest] = tableOfSeat[seat] ?? -1
@@ -80,17 +81,29 @@ export function buildTables(input: TablesInput): BuiltTables {
       blocked: ringSeats.flatMap((seat, index) => (seat.blocked ? [index] : [])),
       guests: guests.length,
       fixed: [...settled].flatMap(([id, seatId]) => {
-        const [guest, seat] = [guestAt.get(id), seatAt.get(seatId)]
+        const guest = guestAt.get(id)
+        const seat = seatAt.get(seatId)
         return guest === undefined || seat === undefined ? [] : [{ guest, seat }]
       }),
       rules: tableRules({
-        ...{ guests, settings, wishes, knowsDiets, guestAt, tableAt, dietTables, hosts, tableNow },
-        ...{
-          settled: new Set(settled.keys()),
-          main: mainTable < 0 ? null : { table: mainTable, people: new Set(main.keys()) },
-        },
+        guests,
+        settings,
+        wishes,
+        knowsDiets,
+        guestAt,
+        tableAt,
+        dietTables,
+        hosts,
+        tableNow,
+        settled: new Set(settled.keys()),
+        main: mainTable < 0 ? null : { table: mainTable, people: new Set(main.keys()) },
       }),
     },
-    ...{ rings, seatIds, guests, now, hosts, main },
+    rings,
+    seatIds,
+    guests,
+    now,
+    hosts,
+    main,
   }
 }

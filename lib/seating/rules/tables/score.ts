@@ -109,7 +109,8 @@ function tally(rule: TableRule, seen: Seen): Tally {
       break
     case "alternate":
       for (const [a, b] of neighbours(seen)) {
-        const [one, other] = [rule.classes[a] ?? -1, rule.classes[b] ?? -1]
+        const one = rule.classes[a] ?? -1
+        const other = rule.classes[b] ?? -1
         if (one >= 0 && one === other) count(1, [a, b])
       }
       break
@@ -137,7 +138,8 @@ export const tablesOfRule = (rule: TableRule, tables: number): number[] => {
 function neighbours({ layout, at }: Seen): [number, number][] {
   const pairs: [number, number][] = []
   for (let seat = 0; seat < layout.seats; seat++) {
-    const [a, b] = [at[seat] ?? -1, at[layout.right[seat] ?? -1] ?? -1]
+    const a = at[seat] ?? -1
+    const b = at[layout.right[seat] ?? -1] ?? -1
     if (a >= 0 && b >= 0) pairs.push([a, b])
   }
   return pairs

@@ -27,7 +27,11 @@ export function startSearch(problem: TableProblem, seed: number, start: readonly
   const cost = costOf(compiled, board)
   const at = [...board.at]
   return {
-    ...{ iteration: 0, random: seed | 0, at, best: at, foundAt: 0 },
+    iteration: 0,
+    random: seed | 0,
+    at,
+    best: at,
+    foundAt: 0,
     ...split(cost, "hard", "soft"),
     ...split(cost, "bestHard", "bestSoft"),
     done: isDone(compiled, cost),
@@ -152,7 +156,11 @@ export function advanceSearch(compiled: CompiledTables, search: TableSearch, ite
   }
   if (unsaved) best.set(at)
   return {
-    ...{ iteration, random, at: [...at], best: [...best], foundAt },
+    iteration,
+    random,
+    at: [...at],
+    best: [...best],
+    foundAt,
     ...split(cost, "hard", "soft"),
     ...split(bestCost, "bestHard", "bestSoft"),
     done: isDone(compiled, bestCost),

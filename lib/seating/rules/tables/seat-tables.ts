@@ -41,8 +41,13 @@ export function seatTables(
   const built = buildTables({
     geometry,
     people: [...locked, ...people].sort(byRank).map((person) => ({
-      ...{ id: person.id, name: person.name, category: person.category, groupId: person.groupId, rank: person.rank },
-      ...{ leads: isHead(person) || isDeputyHead(person), diet: "" as const },
+      id: person.id,
+      name: person.name,
+      category: person.category,
+      groupId: person.groupId,
+      rank: person.rank,
+      leads: isHead(person) || isDeputyHead(person),
+      diet: "" as const,
     })),
     settings: mainTableByRank([...locked, ...people], geometry),
     wishes: tableWishes(constraints, geometry, (who) =>

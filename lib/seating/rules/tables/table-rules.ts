@@ -38,8 +38,12 @@ export function tableRules(party: Party): TableRule[] {
   if (main) rules.push({ id: "main", weight: mainWeight, kind: "never", guests: unsettled, tables: [main.table] })
   if (settings.hostEach !== "no")
     rules.push({
-      ...{ id: "hostEach", weight: settings.hostEach === "must" ? MUST : HOST, kind: "least", min: 1 },
-      ...{ guests: numbersOf(party.hosts, party.guestAt), tables: ordinary },
+      id: "hostEach",
+      weight: settings.hostEach === "must" ? MUST : HOST,
+      kind: "least",
+      min: 1,
+      guests: numbersOf(party.hosts, party.guestAt),
+      tables: ordinary,
     })
   const everybody = guests.map((_, index) => index)
   if (settings.least > 0)
@@ -73,7 +77,8 @@ function dietRules(
   const eating = (diet: Diet): number[] =>
     guests.flatMap((person, index) => (person.diet === diet && !main?.people.has(person.id) ? [index] : []))
   const others = guests.flatMap((person, index) => (person.diet === "halal" ? [] : [index]))
-  const [halal, vegetarian] = [dietTables("halal"), dietTables("vegetarian")]
+  const halal = dietTables("halal")
+  const vegetarian = dietTables("vegetarian")
   const rules: TableRule[] = []
   if (halal.length > 0) {
     rules.push({ id: "halal", weight: MUST, kind: "only", guests: eating("halal"), tables: halal })

@@ -8,7 +8,8 @@ const LEAST_DISTANCE = 0.6
 export function checkPlaces(geometry: HallGeometry, say: Say): void {
   const cells = new Map<string, Seat[]>()
   for (const seat of geometry.seats) {
-    const [column, line] = [Math.floor(seat.x), Math.floor(seat.y)]
+    const column = Math.floor(seat.x)
+    const line = Math.floor(seat.y)
     const near = around(cells, column, line).find(
       (other) => Math.hypot(other.x - seat.x, other.y - seat.y) < LEAST_DISTANCE,
     )

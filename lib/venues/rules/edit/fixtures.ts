@@ -78,7 +78,8 @@ export function placeDoor(description: HallDescription, name: string, point: Poi
   const area = areaAt(description, point)
   if (area === null || area === "stage") return description
   const seats = drawn.geometry.seats.filter((seat) => seat.area === area)
-  const [left, right] = [Math.min(...seats.map((seat) => seat.x)), Math.max(...seats.map((seat) => seat.x))]
+  const left = Math.min(...seats.map((seat) => seat.x))
+  const right = Math.max(...seats.map((seat) => seat.x))
   const bottom = Math.max(...seats.map((seat) => seat.y))
   const side = point.x < left ? "left" : point.x > right ? "right" : point.y > bottom ? "back" : "front"
   const at = inPart(description, area, point)

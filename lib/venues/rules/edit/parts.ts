@@ -29,7 +29,8 @@ export const partOf = (description: HallDescription, area: string): HallSection 
 /** Where the seat with this id is described; null when its section or row does not exist. */
 export function seatPlace(description: HallDescription, seatId: string): SeatPlace | null {
   const cut = seatId.indexOf("/")
-  const [first, local] = [seatId.slice(0, cut), seatId.slice(cut + 1)]
+  const first = seatId.slice(0, cut)
+  const local = seatId.slice(cut + 1)
   const index = description.sections.findIndex((section, at) => sectionId(section, at) === first)
   const area = first === "stage" ? "stage" : index < 0 ? null : String(index)
   const rows = area === null ? undefined : partOf(description, area)?.rows

@@ -29,7 +29,9 @@ export function fixtureUnder({ fixtures }: HallGeometry, point: Point): number {
 
 /** The seats whose centre lies in the rectangle between two points. */
 export function seatsBetween({ seats }: HallGeometry, a: Point, b: Point): string[] {
-  const [left, right] = [Math.min(a.x, b.x), Math.max(a.x, b.x)]
-  const [top, bottom] = [Math.min(a.y, b.y), Math.max(a.y, b.y)]
+  const left = Math.min(a.x, b.x)
+  const right = Math.max(a.x, b.x)
+  const top = Math.min(a.y, b.y)
+  const bottom = Math.max(a.y, b.y)
   return seats.filter(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom).map((seat) => seat.id)
 }

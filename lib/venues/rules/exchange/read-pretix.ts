@@ -35,7 +35,8 @@ const extent = (values: readonly number[]): number => Math.max(...values) - Math
 
 /** The seats of a row from left to right, or from the front to the back. Those round a table stay as listed. */
 function inOrder(seats: readonly Placed[]): Placed[] {
-  const [across, along] = [extent(seats.map(({ x }) => x)), extent(seats.map(({ y }) => y))]
+  const across = extent(seats.map(({ x }) => x))
+  const along = extent(seats.map(({ y }) => y))
   if (along > across / 2 && across > along / 2) return [...seats]
   return [...seats].sort((a, b) => (across >= along ? a.x - b.x : a.y - b.y))
 }
@@ -134,7 +135,8 @@ function described(plan: PretixPlan, zones: readonly Zone[]): HallDescription {
   const hall = zones.filter((zone) => !zone.stage)
   const pitch = pitchOf(zones.flatMap((zone) => zone.rows))
   const extent = (which: readonly Zone[], axis: "x" | "y") => {
-    let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+    let least = Number.POSITIVE_INFINITY
+    let most = Number.NEGATIVE_INFINITY
     for (const { rows } of which)
       for (const { seats } of rows)
         for (const seat of seats) {

@@ -59,7 +59,8 @@ export function sketchPart(sketched: readonly SketchRow[], pitchBefore: (row: Sk
     blocks.map((block, index) => {
       const inside = row.cells.map((cell) => cell.column).filter((column) => column >= block.from && column <= block.to)
       if (inside.length === 0) return { from: block.from, to: block.from - 1 }
-      const [least, most] = [Math.min(...inside), Math.max(...inside)]
+      const least = Math.min(...inside)
+      const most = Math.max(...inside)
       // Only the outer edges of the outer blocks can move.
       return { from: index === 0 ? least : block.from, to: index === blocks.length - 1 ? most : block.to }
     })
@@ -74,7 +75,8 @@ export function sketchPart(sketched: readonly SketchRow[], pitchBefore: (row: Sk
         place++
       }
     for (const local of missing) marks[local] = { removed: true }
-    const [only, whole] = [spans[0], blocks[0]]
+    const only = spans[0]
+    const whole = blocks[0]
     const offset = blocks.length === 1 && only && whole ? (only.from - whole.from - (whole.to - only.to)) / 2 : 0
     const gap = pitchBefore(row)
     return {
@@ -157,7 +159,8 @@ function meantLabels(numbering: HallNumbering, written: readonly (string | null)
 /** The x of a column: that of its seats, or interpolated from the nearest ones. */
 function between(columns: readonly number[], xs: readonly number[], column: number): number {
   const after = columns.findIndex((one) => one >= column)
-  const [first, last] = [0, columns.length - 1]
+  const first = 0
+  const last = columns.length - 1
   const x = (index: number): number => xs[index] ?? 0
   const c = (index: number): number => columns[index] ?? 0
   if (columns.length === 0) return column

@@ -67,7 +67,8 @@ function upright(rows: readonly (readonly Cell[])[]): Upright {
   const seats = cells.filter(isSeat)
   if (!stage || seats.length === 0) return { cells, turned: false }
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0)
-  const [last, right] = [rows.length - 1, width - 1]
+  const last = rows.length - 1
+  const right = width - 1
   const moved = (to: (one: PlacedCell) => { row: number; column: number }): PlacedCell[] =>
     cells.map((one) => ({ ...one, ...to(one) })).sort((a, b) => a.row - b.row || a.column - b.column)
   const side = sideOfStage(markers, seats)
@@ -165,7 +166,8 @@ function stageRows(
     if (label !== undefined) return named.filter((one) => one === label).length === 1
     return numbers.has(row) && byRow.has(row + step) && inHall(row + step, step)
   }
-  let [from, to] = [marker, marker]
+  let from = marker
+  let to = marker
   while (byRow.has(from - 1) && !inHall(from - 1, -1)) from--
   while (byRow.has(to + 1) && !inHall(to + 1, 1)) to++
   // Without an empty row, only the row with the word itself belongs to the stage.

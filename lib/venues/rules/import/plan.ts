@@ -115,9 +115,11 @@ export function roomChanges(before: Comparable, after: Comparable): FieldChange[
     keeperId: room.keeperId ?? "",
     freeAfterMinutes: String(room.freeAfterMinutes ?? 0),
   })
-  const [was, is] = [words(before), words(after)]
+  const was = words(before)
+  const is = words(after)
   return Object.keys(is).flatMap((field) => {
-    const [from, to] = [was[field] ?? "", is[field] ?? ""]
+    const from = was[field] ?? ""
+    const to = is[field] ?? ""
     return from === to ? [] : [{ field, from, to }]
   })
 }

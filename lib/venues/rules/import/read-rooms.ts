@@ -145,9 +145,11 @@ function inRange(
 
 function hoursIn(text: (field: string) => string, say: Say): Partial<Hours> {
   const whole = text("hours")
-  const [opens, closes] = [text("opensAt"), text("closesAt")]
+  const opens = text("opensAt")
+  const closes = text("closesAt")
   if (whole === "" && opens === "" && closes === "") return {}
-  const [opensAt, closesAt] = [readClock(opens || "0:00"), readClock(closes || "24:00")]
+  const opensAt = readClock(opens || "0:00")
+  const closesAt = readClock(closes || "24:00")
   const apart = opensAt === null || closesAt === null ? null : { opensAt, closesAt }
   const hours = whole === "" ? apart : readHours(whole)
   const said = whole || `${opens}-${closes}`
@@ -167,7 +169,8 @@ function addLayout(first: FileRoom, next: FileRoom): ImportProblem[] {
     else if (!known) first.layouts = [...(first.layouts ?? []), layout]
   }
   for (const field of ["floor", "setUpMinutes", "clearAwayMinutes", "opensAt", "closesAt", "address"] as const) {
-    const [known, value] = [first[field], next[field]]
+    const known = first[field]
+    const value = next[field]
     if (value === undefined || value === "" || value === known) continue
     if (known === undefined || known === "") Object.assign(first, { [field]: value })
     else say(field, "differs_from_above", String(value))

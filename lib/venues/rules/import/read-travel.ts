@@ -46,7 +46,8 @@ export function readTravelList(
   const travel: FileTravel[] = []
   const problems: ImportProblem[] = []
   for (const { row, cells } of records) {
-    const [from, to] = [tidy(cells.from), tidy(cells.to)]
+    const from = tidy(cells.from)
+    const to = tidy(cells.to)
     if (from === "" || to === "")
       problems.push({ sheet, row, field: from ? "to" : "from", code: "venue_missing", value: "" })
     else if (from !== to) addTime(sheet, row, from, to, tidy(cells.minutes), travel, problems)

@@ -62,13 +62,16 @@ const long = (id: string, x: number, y: number, width: number, height: number): 
 export function horseshoe(rows: readonly LayoutRow[]): Arrangement {
   const width = Math.max(longest(rows, 3, [1]), 3) + SIDE_GAP
   const depth = longest(rows, 3, [0, 2])
-  const [half, height] = [width / 2, depth + DEPTH + SIDE_GAP]
+  const half = width / 2
+  const height = depth + DEPTH + SIDE_GAP
   const sides: Side[] = [
     { from: { x: -half, y: 0 }, step: { x: 0, y: 1 }, angle: 90, room: depth },
     { from: { x: -half, y: height }, step: { x: 1, y: 0 }, angle: 0, room: width },
     { from: { x: half, y: depth }, step: { x: 0, y: -1 }, angle: 270, room: depth },
   ]
-  const [left, base, right] = [rows[0]?.id ?? "0", rows[1]?.id ?? "1", rows[2]?.id ?? "2"]
+  const left = rows[0]?.id ?? "0"
+  const base = rows[1]?.id ?? "1"
+  const right = rows[2]?.id ?? "2"
   const tables = [
     long(`${left}/t`, -half + DEPTH / 2, (height - DEPTH) / 2, DEPTH, height - DEPTH),
     long(`${base}/t`, 0, height - DEPTH / 2, width, DEPTH),

@@ -50,7 +50,8 @@ export function placePart(part: Part, top: number, shift: number): PlacedPart {
     slots: rowSlots(row, index, widths.get(row.blocks.length) ?? [], part.marks),
   }))
   const placed: Arrangement = area === "stage" ? straightRows(rows, true) : arrange(rows, part.layout)
-  const [blocked, accessible] = [new Set(part.blocked), new Set(part.accessible)]
+  const blocked = new Set(part.blocked)
+  const accessible = new Set(part.accessible)
   const seats: Seat[] = []
   const rowY: number[] = []
   let lowest = placed.height

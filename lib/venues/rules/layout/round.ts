@@ -56,7 +56,8 @@ function aroundTable(row: LayoutRow, count: number, at: { x: number; y: number; 
     const turn = (2 * Math.PI * place) / Math.max(1, count)
     if (isThere(slot)) place++
     const angle = Math.round((turn * 180) / Math.PI + 180) % 360
-    const [x, y] = [at.x + at.radius * Math.sin(turn), at.y - at.radius * Math.cos(turn)]
+    const x = at.x + at.radius * Math.sin(turn)
+    const y = at.y - at.radius * Math.cos(turn)
     return { x, y, table: row.id, ...(angle === 0 ? {} : { angle }) }
   })
 }

@@ -95,7 +95,8 @@ function marksBeside(rows: readonly LayoutRow[], spots: readonly Spot[][]): Arra
 }
 
 function reach(rows: readonly LayoutRow[], spots: readonly Spot[][]): { top: number; bottom: number } {
-  let [top, bottom] = [0, 0]
+  let top = 0
+  let bottom = 0
   spots.forEach((row, index) => {
     row.forEach((spot, place) => {
       if (rows[index]?.slots[place]?.free) return

@@ -45,7 +45,8 @@ export function rowSlots(
   const right: Slot[] = []
   const free: Slot[] = []
   const lastBlock = row.blocks.length - 1
-  const [from, to] = [base[0]?.x ?? offset + 0.5, base.at(-1)?.x ?? offset - 0.5]
+  const from = base[0]?.x ?? offset + 0.5
+  const to = base.at(-1)?.x ?? offset - 0.5
   for (const seat of row.extra ?? []) {
     const local = extraId(own, seat.key)
     const mark = markOf(local)
@@ -67,7 +68,8 @@ export const rowWidth = (row: HallRow): number =>
 /** True when an id (without section) belongs to a place in these rows, removed or not. */
 export function isPlace(rows: readonly HallRow[], local: string): boolean {
   const cut = local.indexOf("/")
-  const [own, place] = [local.slice(0, cut), local.slice(cut + 1)]
+  const own = local.slice(0, cut)
+  const place = local.slice(cut + 1)
   const row = rows.find((candidate, index) => rowId(candidate, index) === own)
   if (!row) return false
   if (place.startsWith("+")) return row.extra?.some((seat) => `+${seat.key}` === place) === true

@@ -95,7 +95,8 @@ describe("a move is judged before it is made", () => {
       after.push({ participationId: mover, seatId: moves[0]?.to ?? "" })
       const costs = (taken: readonly SeatTaken[]) =>
         judgeConstraints({ ...meeting(hall, people, list), seats: taken, holds: [] }, list).map(({ cost }) => cost)
-      const [before, then] = [costs(seats), costs(after)]
+      const before = costs(seats)
+      const then = costs(after)
       const { requirements, sitting } = opened(list, seats)
       const said = brokenByMove(sitting, requirements, moves).map(({ constraint }) => constraint.kind)
       const worse = list.filter((_, place) => (then[place] ?? 0) > (before[place] ?? 0)).map(({ kind }) => kind)

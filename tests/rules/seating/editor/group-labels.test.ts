@@ -4,7 +4,8 @@ import { detailAt } from "@/components/seat-map/detail"
 import { px, py, UNIT_X, UNIT_Y } from "@/components/seat-map/scale"
 import { fitted, WHOLE, zoomedTo } from "@/lib/venues/rules/pan-zoom"
 
-const [COLUMNS, ROWS] = [74, 48]
+const COLUMNS = 74
+const ROWS = 48
 const natural = px(COLUMNS)
 const drawing = { natural, ratio: py(ROWS) / natural }
 
@@ -38,7 +39,8 @@ test("names of delegations are placed at every width of the window and every zoo
     for (const steps of [-3, -2, -1, 0, 1, 2, 3]) {
       const scale = zoomedTo(whole, whole.width * 1.25 ** steps, { x: 0, y: 0 }, drawing).width / natural
       if (detailAt(scale) !== "blocks") continue
-      const [letter, line] = [14.5 / scale / UNIT_X, 17 / scale / UNIT_Y]
+      const letter = 14.5 / scale / UNIT_X
+      const line = 17 / scale / UNIT_Y
       const placed = apart(labels, letter, line)
       if (placed.length !== labels.length || overlaps(placed, letter, line)) faults.push(`${width} px, step ${steps}`)
       if (placed.some(({ y }) => !heights.has(y))) moved++

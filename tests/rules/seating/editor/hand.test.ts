@@ -19,7 +19,10 @@ const seatOf = new Map(geometry.seats.map((seat) => [seat.id, seat]))
 const names = ["甲", "乙", "丙", "丁"]
 const people = new Map(names.map((name) => [name, { id: name, shownName: name } as SeatingPerson]))
 const sits = (participationId: string, seatId: string, locked = false): SeatingSeat => ({
-  ...{ participationId, seatId, locked, reason: null },
+  participationId,
+  seatId,
+  locked,
+  reason: null,
 })
 
 /** 甲 and 乙 sit in row 1, 丙 is locked in row 2, 丁 has no seat. What is said is the key of the words. */

@@ -7,7 +7,10 @@ import { type SeatingPerson, type SeatingSeat, seatingSettings } from "@/lib/sea
 import { hallGeometry } from "@/lib/venues/rules/geometry"
 
 const sits = (participationId: string, seatId: string): SeatingSeat => ({
-  ...{ participationId, seatId, locked: false, reason: null },
+  participationId,
+  seatId,
+  locked: false,
+  reason: null,
 })
 const move = (participationId: string, from: string, to: string): MadeStep["step"] => ({
   kind: "move",

@@ -48,7 +48,8 @@ describe.each(FILLING_ORDERS)("a plan laid by %s", (order) => {
   it("two who changed seats are found, and nobody else", () => {
     const { assignments } = seatHall(inputOf(order))
     const group = largest(assignments)
-    const [one, other] = [group[5], group[6]]
+    const one = group[5]
+    const other = group[6]
     const seats = assignments.map((given) => {
       if (given === one) return { ...given, seatId: other?.seatId ?? "" }
       return given === other ? { ...given, seatId: one?.seatId ?? "" } : given

@@ -59,7 +59,8 @@ async function scopesOf(event: EventHead): Promise<Choice[]> {
   const days = eventDays(event).flatMap(({ iso: day }) => {
     const named = dayLabel(instantOf(day, "12:00", event.zone) ?? new Date(day), event.zone, locale)
     return (["day", "morning", "afternoon"] as const).map((part) => ({
-      ...{ value: `${part}:${day}`, label: t(part, { day: named }) },
+      value: `${part}:${day}`,
+      label: t(part, { day: named }),
     }))
   })
   return [{ value: "event", label: t("wholeEvent") }, ...days]
@@ -89,8 +90,10 @@ async function saidOf({ zone }: EventHead, preview: ChangePreview | null): Promi
   if (!preview || preview.lines.places.length === 0) return { conflicts: [], why: {} }
   const { conflicts, places } = preview.lines
   const locale = await currentLocale()
-  const [ofConflicts, ofArrangement] = [await getTranslations("conflicts"), await getTranslations("arrangement")]
-  const [list, word] = [(parts: string[]) => listed(parts, locale), { locale, zone }]
+  const ofConflicts = await getTranslations("conflicts")
+  const ofArrangement = await getTranslations("arrangement")
+  const list = (parts: string[]) => listed(parts, locale)
+  const word = { locale, zone }
   return {
     conflicts: conflicts.map((sentence) => sentenceText(ofConflicts, sentence, word)),
     why: Object.fromEntries(

@@ -94,7 +94,8 @@ export default async function PrintPage({ params, searchParams }: Props) {
 }
 
 async function meetingChoices(desk: PrintDesk): Promise<Choice[]> {
-  const [t, locale] = [await getTranslations("documents"), (await getLocale()) as Locale]
+  const t = await getTranslations("documents")
+  const locale = (await getLocale()) as Locale
   const when = (startsAt: string | null): string =>
     startsAt
       ? `${dayLabel(new Date(startsAt), desk.event.zone, locale)} ${timeOf(new Date(startsAt), desk.event.zone)}`
@@ -107,11 +108,9 @@ async function meetingChoices(desk: PrintDesk): Promise<Choice[]> {
 
 /** Releases of the chosen meeting first, approved ones marked; then published versions, then the draft. */
 async function versionChoices({ sheet, versions, event }: PrintDesk): Promise<Choice[]> {
-  const [t, states, locale] = [
-    await getTranslations("documents"),
-    await getTranslations("releases"),
-    (await getLocale()) as Locale,
-  ]
+  const t = await getTranslations("documents")
+  const states = await getTranslations("releases")
+  const locale = (await getLocale()) as Locale
   return [
     ...(sheet?.releases ?? [])
       .filter(({ status }) => status !== "WITHDRAWN" && status !== "RETURNED")

@@ -49,7 +49,8 @@ function daysOf(event: EventHead, meetings: readonly MeetingPlan[], locale: Loca
 
 /** An alternative chosen elsewhere (the overview) opens as a move to confirm. */
 function moveOf(asked: { move?: string; room?: string; from?: string; to?: string }): Placement | null {
-  const [from, to] = [Number(asked.from), Number(asked.to)]
+  const from = Number(asked.from)
+  const to = Number(asked.to)
   if (!asked.move || !Number.isInteger(from) || !Number.isInteger(to) || from >= to) return null
   return { meetingId: asked.move, roomId: asked.room || null, from, to }
 }

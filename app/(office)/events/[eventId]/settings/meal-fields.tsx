@@ -14,7 +14,9 @@ const MOST = 6
 
 export const mealDrafts = (meals: readonly MealTime[]): MealDraft[] =>
   meals.map(({ name, from, to, minutes }, key) => ({
-    ...{ key, name, minutes: String(minutes) },
+    key,
+    name,
+    minutes: String(minutes),
     from: clockText(from),
     to: clockText(to),
   }))

@@ -18,7 +18,8 @@ const STATUS: Partial<Record<string, number>> = { not_signed_in: 401, bad_ask: 4
 export async function answerWith(request: Request, print: Print | null): Promise<Response> {
   // Prints are recorded, so prefetching must not cause one.
   if (request.headers.get("sec-purpose")?.includes("prefetch")) return new Response(null, { status: 204 })
-  const [actor, locale] = [await currentActor(), await currentLocale()]
+  const actor = await currentActor()
+  const locale = await currentLocale()
   const sorry = (code: MessageKey<"documents.refusal">) =>
     new Response(wordsFor(locale, "documents")(`refusal.${code}`), {
       status: STATUS[code] ?? 404,

@@ -31,7 +31,8 @@ export default async function SeatPage({ params }: Props) {
   if (!part || !entry?.seat || !view || !hall) notFound()
   const { t, changes, locale } = words
   const { zone } = part.event
-  const [from, to] = [new Date(entry.startsAt), new Date(entry.endsAt)]
+  const from = new Date(entry.startsAt)
+  const to = new Date(entry.endsAt)
   return (
     <>
       <p className="no-print m-0 px-4 pt-3">

@@ -29,7 +29,8 @@ function timeLine(name: string, value: unknown, day: string): Pick<ContentLine, 
   const zone = textOf(value.timeZone ?? value.tz ?? value.timezone)
   const whole = textOf(value.dateTime)
   if (whole !== "") return line(whole, zone)
-  const [date, time] = [textOf(value.date), textOf(value.time)]
+  const date = textOf(value.date)
+  const time = textOf(value.time)
   return line(time === "" ? date : `${date}T${padded(time)}`, zone)
 }
 

@@ -136,7 +136,8 @@ function endOf(event: FrabEvent, from: number, tell: ReportFault): number | null
     return Date.parse(`${stamp[1]}T${stamp[2]}:${stamp[3]}:00Z`) / 60_000 - offsetMinutes(stamp[4])
   const minutes = lengthOf(event.duration.trim())
   if (minutes !== null) return from + minutes
-  const [end, start] = [CLOCK.exec(event.end), CLOCK.exec(event.start)]
+  const end = CLOCK.exec(event.end)
+  const start = CLOCK.exec(event.start)
   if (end && start) {
     const length = (Number(end[1]) - Number(start[1])) * 60 + Number(end[2]) - Number(start[2])
     return from + (length < 0 ? length + 1440 : length)
@@ -184,7 +185,18 @@ export function frabMeeting(event: FrabEvent, head: FrabHead, context: FrabConte
     .map((text) => text.trim())
     .filter((text) => text !== "")
   return {
-    ...{ id: key, code: id || guid, line, title, kind: event.type.trim(), from, to, room: event.room.trim() },
-    ...{ people: peopleOf(event), note: note.join("\n"), sequence: 0, cancelled: false, series: null },
+    id: key,
+    code: id || guid,
+    line,
+    title,
+    kind: event.type.trim(),
+    from,
+    to,
+    room: event.room.trim(),
+    people: peopleOf(event),
+    note: note.join("\n"),
+    sequence: 0,
+    cancelled: false,
+    series: null,
   }
 }

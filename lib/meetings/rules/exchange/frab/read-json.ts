@@ -62,9 +62,20 @@ const titleOf = (value: unknown): string => {
 
 function eventOf(one: z.output<typeof frabJsonEvent>, line: number, day: string, room: string): FrabEvent {
   return {
-    ...{ line, day, id: String(one.id), guid: one.guid, title: one.title, type: one.type ?? "" },
-    ...{ room: one.room || room, date: one.date, start: one.start, duration: one.duration, end: one.end ?? "" },
-    ...{ subtitle: one.subtitle ?? "", abstract: one.abstract ?? "", description: one.description ?? "" },
+    line,
+    day,
+    id: String(one.id),
+    guid: one.guid,
+    title: one.title,
+    type: one.type ?? "",
+    room: one.room || room,
+    date: one.date,
+    start: one.start,
+    duration: one.duration,
+    end: one.end ?? "",
+    subtitle: one.subtitle ?? "",
+    abstract: one.abstract ?? "",
+    description: one.description ?? "",
     persons: one.persons.map((person) => ({
       id: String(person.id ?? person.code ?? ""),
       guid: person.guid ?? "",

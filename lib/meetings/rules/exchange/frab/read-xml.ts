@@ -73,8 +73,21 @@ export function readFrabXml(bytes: Uint8Array, { zone }: ReadAsk): ReaderResult 
     if (name === "event" && parent === "room") {
       if (events.length >= MAX_MEETINGS) stop("too_many_meetings", { most: MAX_MEETINGS })
       event = {
-        ...{ line: parser.line, id: attributes.id ?? "", guid: attributes.guid ?? "", day, room, end: "", persons: [] },
-        ...{ title: "", subtitle: "", type: "", date: "", start: "", duration: "", abstract: "", description: "" },
+        line: parser.line,
+        id: attributes.id ?? "",
+        guid: attributes.guid ?? "",
+        day,
+        room,
+        end: "",
+        persons: [],
+        title: "",
+        subtitle: "",
+        type: "",
+        date: "",
+        start: "",
+        duration: "",
+        abstract: "",
+        description: "",
       }
     }
   })

@@ -125,7 +125,15 @@ export function readEntry(component: Component, ask: EntryAsk): Entry | null {
   const dates = (name: string) =>
     properties(component, name).flatMap((content) => times.list(content, title, start.zone))
   return {
-    ...{ line, uid, title, start, length, replaces, rooms, cancelled, free },
+    line,
+    uid,
+    title,
+    start,
+    length,
+    replaces,
+    rooms,
+    cancelled,
+    free,
     kind: listValue(property(component, "CATEGORIES")?.value ?? "")[0] ?? "",
     people: peopleOf(component),
     // The address of an online meeting is not lost.

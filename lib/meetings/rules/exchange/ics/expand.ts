@@ -35,7 +35,19 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
   }
   const [room = "", ...others] = rooms
   const first: ProgrammeMeeting = {
-    ...{ id, code: id, line, title, kind, from, to, room, people, note, sequence, cancelled, series },
+    id,
+    code: id,
+    line,
+    title,
+    kind,
+    from,
+    to,
+    room,
+    people,
+    note,
+    sequence,
+    cancelled,
+    series,
   }
   return [first, ...others.map((name, index) => ({ ...first, id: `${id}#${index + 2}`, room: name, people: [] }))]
 }
@@ -56,7 +68,8 @@ export function single(entry: Entry, master: Entry | undefined, { tell, notes }:
 /** The end as a length, so that it holds for every occurrence. Null when start or end do not exist, which is reported. */
 function ownLength({ start, length, title }: Entry, tell: ReportFault): Length | null {
   if (!("end" in length)) return length
-  const [first, last] = [instantOf(start, title, tell), instantOf(length.end, title, tell)]
+  const first = instantOf(start, title, tell)
+  const last = instantOf(length.end, title, tell)
   return first === null || last === null ? null : { days: 0, minutes: last - first }
 }
 

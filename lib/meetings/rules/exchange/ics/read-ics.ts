@@ -67,7 +67,10 @@ export function readCalendars(calendars: readonly Component[], ask: ReadAsk, tel
   const whole = withoutAddresses(withoutCopies(entries, notes)).map((entry) => wholeDays(entry, notes))
   const meetings = meetingsOf(whole, ask.window, { tell, notes, failed: { rules: 0 } })
   const programme: ReaderResult["programme"] = {
-    ...{ format: "ics", title: head("NAME") || head("X-WR-CALNAME"), notes, zone: named?.name ?? null },
+    format: "ics",
+    title: head("NAME") || head("X-WR-CALNAME"),
+    notes,
+    zone: named?.name ?? null,
     meetings: meetings.sort((a, b) => a.line - b.line || a.from - b.from),
   }
   return { programme, entries: entries.length }

@@ -70,7 +70,8 @@ export function readRule(value: string, wallOfUtc: (minutes: number) => Wall): R
  */
 function lastOf({ text, count }: Rule, start: Wall): { from: Wall; to: Wall } {
   const part = (name: string): string => new RegExp(`(?:^|;)${name}=([^;]*)`).exec(text)?.[1] ?? ""
-  const [steps, every] = [(count ?? 1) - 1, Number(part("INTERVAL") || 1)]
+  const steps = (count ?? 1) - 1
+  const every = Number(part("INTERVAL") || 1)
   const filtered = /BY(?!DAY|HOUR|MINUTE|SECOND)/.test(text)
   const perDay = part("BYHOUR").split(",").length
   if (part("FREQ") === "WEEKLY") {

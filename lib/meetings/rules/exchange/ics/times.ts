@@ -26,7 +26,8 @@ export function timeReader(
   tell: ReportFault,
 ): TimeReader {
   const floating = typeof zone === "string" ? knownZone(zone) : zone
-  let [line, count] = [0, 0]
+  let line = 0
+  let count = 0
   const assume = (content: ContentLine): LocalZone => {
     line ||= content.line
     count += 1

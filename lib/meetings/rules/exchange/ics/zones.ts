@@ -17,7 +17,8 @@ function offsetOf(component: Component, name: string): number | null {
 
 function observanceOf(component: Component): Observance | null {
   const start = readStamp(property(component, "DTSTART")?.value ?? "")
-  const [from, to] = [offsetOf(component, "TZOFFSETFROM"), offsetOf(component, "TZOFFSETTO")]
+  const from = offsetOf(component, "TZOFFSETFROM")
+  const to = offsetOf(component, "TZOFFSETTO")
   if (!start || from === null || to === null) return null
   const rule = property(component, "RRULE")?.value ?? null
   const dates = component.lines

@@ -27,10 +27,22 @@ export function writeFrabJson(plan: Outgoing): string {
             rows.map(({ number, meeting }) => {
               const date = stampWithOffset(meeting.from, plan.zone)
               return {
-                ...{ id: number, guid: meeting.id, url: `urn:uuid:${meeting.id}`, slug: `${acronym}-${number}` },
-                ...{ date, start: date.slice(11, 16), duration: lengthText(meeting.to - meeting.from) },
-                ...{ room, title: meeting.title, subtitle: "", type: meeting.kind, track: null, language: "zh" },
-                ...{ abstract: meeting.note, description: "", links: [] },
+                id: number,
+                guid: meeting.id,
+                url: `urn:uuid:${meeting.id}`,
+                slug: `${acronym}-${number}`,
+                date,
+                start: date.slice(11, 16),
+                duration: lengthText(meeting.to - meeting.from),
+                room,
+                title: meeting.title,
+                subtitle: "",
+                type: meeting.kind,
+                track: null,
+                language: "zh",
+                abstract: meeting.note,
+                description: "",
+                links: [],
                 persons: meeting.speakers.map(({ id, name }) => ({
                   id: numbers.get(id) ?? 0,
                   ...(isUuid(id) ? { guid: id } : {}),

@@ -49,7 +49,8 @@ const pad = (n: number): string => String(n).padStart(2, "0")
 export function stampWithOffset(minutes: number, zone: Zone): string {
   const instant = fromMinutes(minutes)
   const offset = Math.round(offsetOf(instant.getTime(), zone) / 60_000)
-  const [hours, rest] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60]
+  const hours = Math.floor(Math.abs(offset) / 60)
+  const rest = Math.abs(offset) % 60
   return `${dayOf(instant, zone)}T${timeOf(instant, zone)}:00${offset < 0 ? "-" : "+"}${pad(hours)}:${pad(rest)}`
 }
 

@@ -41,7 +41,8 @@ const POSTS =
 /** What the labels of one axis are. `corner`: what stands where rows and columns meet (时间\会议室). */
 export function kindOfLabels(labels: readonly string[], corner: string): LabelKind {
   const most = (is: (text: string) => boolean): boolean => labels.filter(is).length * 3 >= labels.length * 2
-  const [places, people] = [ABOUT_PLACES.test(corner), ABOUT_PEOPLE.test(corner)]
+  const places = ABOUT_PLACES.test(corner)
+  const people = ABOUT_PEOPLE.test(corner)
   if (places !== people) return places ? "place" : "who"
   if (most((text) => isPlace(text) && !/^(?:综合)?办公室$/.test(text))) return "place"
   return most((text) => isName(text.replace(/\s/g, "")) || POSTS.test(normaliseHeader(text))) ? "who" : "other"

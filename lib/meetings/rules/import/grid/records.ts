@@ -136,7 +136,8 @@ class GridReader {
       if (this.isPlaceOfOther(text, row, column, label)) continue
       for (const meeting of own)
         this.pieces.push({
-          ...{ ...meeting, ...place },
+          ...meeting,
+          ...place,
           ...(meeting.half === "" ? {} : { label: { ...label, half: meeting.half, clock: undefined }, slot: null }),
           people: [label.who ?? "", meeting.scope].filter(Boolean),
           places: [meeting.room || (label.place ?? "")].filter(Boolean),

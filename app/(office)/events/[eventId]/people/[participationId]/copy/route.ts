@@ -18,7 +18,8 @@ export const GET = route({}, async (_request: Request, { params }: Params) => {
   const found = await wholePersonFor(actor, { eventId, participationId })
   if (!found.ok) return new Response(null, { status: found.refusal.code === "no_such_person" ? 404 : 403 })
   const locale = await currentLocale()
-  const [t, words] = [wordsFor(locale, "privacy"), auditWords(locale)]
+  const t = wordsFor(locale, "privacy")
+  const words = auditWords(locale)
   const rows = await heldAbout(found.value, locale, ({ action, title }) => `${words.action(action)} ${title}`)
   const columns = [
     { header: t("columns.section"), width: 20 },
