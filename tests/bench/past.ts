@@ -1,3 +1,4 @@
+import { writeAudit } from "@/lib/audit/store"
 import { closeDb, db } from "@/lib/platform/db"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { freePort } from "../support/free-port"
@@ -41,8 +42,14 @@ const make = (filled: boolean): Promise<Prepared<LargeEvent>> =>
         rooms.map(({ id }) => id),
         people.map(({ id }) => id),
       )
-      await db().$executeRaw`SELECT pg_stat_reset()`
     }
+    // Both show the same full page of the audit log.
+    const subject = { kind: "event", id: event.eventId, title: "会议" }
+    for (let n = 0; n < 60; n++)
+      await writeAudit(db(), administrator, { eventId: event.eventId, action: "event.update", subject })
+    // A connection reports what it has read when it ends, at the latest.
+    await closeDb()
+    await db().$executeRaw`SELECT pg_stat_reset()`
     return event
   })
 

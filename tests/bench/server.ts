@@ -3,7 +3,7 @@ import type { BenchLine } from "./line"
 import { median } from "./merge"
 import { emptyPage } from "./server/empty-page"
 import { type Load, load, middle, READERS } from "./server/load"
-import { residentMb, webServer } from "./server/processes"
+import { residentAtRest, residentMb, webServer } from "./server/processes"
 import { stage } from "./server/stage"
 import { type Started, startProduct } from "./server/start"
 import { wholePath } from "./server/whole-path"
@@ -14,15 +14,6 @@ const ROUNDS = 3
 const STARTS = 3
 /** How often the whole path is walked: memory that is not given back adds up. */
 const PATHS = 10
-
-/** Until a server that nobody asks has given back what it can (milliseconds). */
-const REST = 30_000
-
-/** What it keeps once nobody asks any more (MB). */
-async function residentAtRest(product: Started): Promise<number> {
-  await new Promise((resolve) => setTimeout(resolve, REST))
-  return residentMb(webServer(product.pid), "VmRSS")
-}
 
 /** Delegates' pages and the empty page by turns, so that whatever else the machine does strikes both. */
 async function readers(product: Started, links: readonly string[]): Promise<{ own: Load; empty: Load }> {
@@ -61,10 +52,10 @@ export async function bench(): Promise<BenchLine[]> {
     const server = webServer(product.pid)
     const end = residentMb(server, "VmRSS")
     const most = residentMb(server, "VmHWM")
-    const rested = await residentAtRest(product)
+    const rested = await residentAtRest(product.pid)
     const launcher = residentMb([product.pid], "VmRSS")
     for (let round = 1; round < PATHS; round++) await wholePath(product.address, ready)
-    const later = await residentAtRest(product)
+    const later = await residentAtRest(product.pid)
     const mb = (value: number): string => `${value.toFixed(0)} MB`
     return [
       { name: "Built server to first page", value: median(starts), unit: "ms", limit: 3000, note: `of ${STARTS}` },

@@ -15,6 +15,8 @@ const PARTS = [
   { name: "rooms", times: 1, built: true },
   { name: "links", times: 200, built: true },
   { name: "sockets", times: 1500, built: true },
+  { name: "soak", times: 1, built: true },
+  { name: "kills", times: 100, built: false },
   { name: "files", times: 10_000, built: false },
   { name: "restore", times: 200, built: false },
 ] as const

@@ -1,12 +1,9 @@
-import { Workbook } from "exceljs"
 import type { Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
-import { linkTokensFor } from "@/lib/accounts/store/links"
-import { closeDb } from "@/lib/platform/db"
 import { axe, openPage, PHONE, useBrowser } from "@/tests/support/browser"
-import { product } from "@/tests/support/product"
 import { rows, sample } from "./steps/database"
 import { storedSeats } from "./steps/late-change"
+import { checkOnPhone, ownPage, paperText, phoneOf, sendAndCheck, signInSheet } from "./steps/read-back"
 import { fitsWidth, signedIn } from "./steps/sign-in"
 
 useBrowser()
@@ -47,32 +44,6 @@ const told = (number: number) =>
     [eventId, number],
   )
 
-async function signInSheet(page: Page, meetingId: string): Promise<string[][]> {
-  const answer = await page.request.get(
-    `/api/events/${eventId}/documents/sign-in?version=latest&meeting=${meetingId}&format=xlsx`,
-  )
-  expect(answer.status()).toBe(200)
-  const book = new Workbook()
-  await book.xlsx.load(new Uint8Array(await answer.body()).buffer as ArrayBuffer)
-  const lines: string[][] = []
-  book.eachSheet((sheet) =>
-    sheet.eachRow((row) => {
-      const cells: string[] = []
-      row.eachCell((cell) => cells.push(cell.text))
-      lines.push(cells)
-    }),
-  )
-  return lines
-}
-
-async function ownPage(id: string): Promise<string> {
-  process.env.DATABASE_URL = product().databaseUrl
-  const links = await linkTokensFor({ kind: "system", name: "test" }, eventId, [id])
-  await closeDb()
-  if (!links.ok || !links.value[0]) throw new Error("no link")
-  return links.value[0].path
-}
-
 test("one of the rostrum is away for the whole session: six clicks, and every place agrees", async () => {
   const gone = await onRostrum(5)
   const seated = await plans()
@@ -83,6 +54,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   )
   const number = (newest?.number ?? 0) + 1
 
+  const began = performance.now()
   let clicks = 0
   const click = async (page: Page, role: "link" | "button", name: string | RegExp) => {
     clicks += 1
@@ -112,6 +84,10 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   await checker.mouse.wheel(0, 20_000)
   await click(checker, "button", `核对无误，发布第 ${number} 版`)
   await checker.getByText("该变动已处理。").waitFor()
+  await page.getByText(`已发布第 ${number} 版`).waitFor()
+  console.log(
+    `one absence: ${clicks} clicks, ${((performance.now() - began) / 1000).toFixed(0)} s with signing in and axe`,
+  )
   expect(clicks).toBeLessThanOrEqual(MOST_CLICKS)
 
   // Seats: nobody sits on the place of the absent one twice, and nobody else lost theirs.
@@ -130,6 +106,12 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
       cells.some((text) => text.replace(/\s/g, "") === gone.name),
     )
     expect(line, title).toContain("请假")
+    expect(await paperText(page, "sign-in", id), title).toMatch(new RegExp(`${gone.name}\\D*请假`))
+  }
+  const { name: stays } = await onRostrum(1)
+  for (const kind of ["index", "name-cards"]) {
+    const text = await paperText(page, kind, touched[0]?.id ?? "")
+    expect([text.includes(gone.name), text.includes(stays)], kind).toEqual([false, true])
   }
   // The person's own phone and calendar.
   const path = await ownPage(gone.id)
@@ -140,18 +122,21 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   const calendar = await (await own.request.get(`${path}/calendar.ics`)).text()
   expect(calendar.match(/STATUS:CONFIRMED/g)).toBeNull()
   expect(calendar).toContain("STATUS:CANCELLED")
-  // Notices: those whose seat changed. The presidium's fourth meeting has moved in the draft, which its people hear too.
-  const moved = new Set(
-    (await rows<{ id: string }>(`select id from "Participation" where "presidiumDuty" <> ''`)).map(({ id }) => id),
-  )
+  // Notices: exactly those whose seat changed, although one of the meetings has moved in the draft.
+  const moved = new Set<string>()
   for (const { id } of seated) {
     const is = await storedSeats(id)
     for (const [person, seat] of before.get(id) ?? []) if (is.get(person) !== seat) moved.add(person)
   }
   const people = await told(number)
-  expect(people.length).toBeGreaterThan(0)
-  for (const { id } of people) expect(moved.has(id)).toBe(true)
-  expect(people.map(({ id }) => id)).not.toContain(gone.id)
+  moved.delete(gone.id)
+  expect(people.map(({ id }) => id).sort()).toEqual([...moved].sort())
+  // Two neighbours look at their phones, and the office sees that they know.
+  for (const { id } of people.slice(0, 2)) await (await phoneOf(id)).getByRole("button", { name: "知道了" }).waitFor()
+  await page.getByText(`${people.length - 2} 人尚未查看`).waitFor()
+  await page.getByRole("link", { name: "打开任务" }).first().click()
+  await page.waitForURL(/tasks$/)
+  await page.getByText(`调整桌牌：${gone.name}变动`).locator("visible=true").first().waitFor()
 })
 
 test("it is taken back with one press, and everybody sits as before", async () => {
@@ -178,13 +163,19 @@ test("somebody new at ten at night gets a seat in every meeting that is for them
   await page.getByRole("button", { name: "查看影响" }).click()
   await page.getByRole("heading", { name: /^座次与桌牌/ }).waitFor()
   await axe(page)
-  await page.getByRole("button", { name: "确认并送审" }).click()
-  await page.getByText("等待核对").waitFor()
+  await sendAndCheck(page, "欧阳晓燕：新增人员")
   const [row] = await rows<{ id: string }>(
     `select p.id from "Participation" p join "Person" q on q.id = p."personId" where q.name = '欧阳晓燕'`,
   )
   const [first] = await plans()
   expect((await storedSeats(first?.id ?? "")).has(row?.id ?? "")).toBe(true)
+  for (const kind of ["sign-in", "name-cards"])
+    expect(await paperText(page, kind, first?.id ?? ""), kind).toContain("欧阳晓燕")
+  await (await phoneOf(row?.id ?? ""))
+    .getByText(first?.title ?? "")
+    .locator("visible=true")
+    .first()
+    .waitFor()
 })
 
 test("an observer is represented: the substitute has the seat, a line on the list and a page of their own", async () => {
@@ -206,8 +197,8 @@ test("an observer is represented: the substitute has the seat, a line on the lis
   await page.getByLabel("批准人").fill("李秋实")
   await fitsWidth(page)
   await axe(page)
-  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
-  await page.getByText("未送审").waitFor()
+  await sendAndCheck(page, `${observer.name}：委托出席`)
+  expect((await signInSheet(page, observer.meeting)).flat()).toContain("由司马长青代")
   const [substitute] = await rows<{ id: string }>(
     `select p.id from "Participation" p join "Person" q on q.id = p."personId" where q.name = '司马长青'`,
   )
@@ -231,8 +222,7 @@ test("the hall is lost for a morning: its meeting moves with its seats, and ever
   const page = await signedIn("zuzhi", `/events/${eventId}/change?${address}`)
   await page.getByRole("heading", { name: /^时间与会场/ }).waitFor()
   await axe(page)
-  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
-  await page.getByText("未送审").waitFor()
+  await sendAndCheck(page, /：会场停用$/)
   await axe(page)
   const placed = () =>
     rows<{ room: string; from: Date }>(`select "roomId" as room, "startsAt" as from from "Meeting" where id = $1`, [
@@ -243,6 +233,7 @@ test("the hall is lost for a morning: its meeting moves with its seats, and ever
   await page.getByRole("button", { name: "撤销本次变动" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "撤销本次变动" }).click()
   await page.getByText(/^已于.+撤销$/).waitFor()
+  await checkOnPhone(/^撤销“.+：会场停用”$/)
   expect(await placed()).toEqual([{ room: opening.room, from: opening.from }])
   expect([...(await storedSeats(opening.id))].sort()).toEqual([...before].sort())
 })
@@ -254,8 +245,7 @@ test("a new rank moves the cards between the old place and the new one, in every
   await page.getByLabel("新的排名").fill("3")
   await page.getByLabel("新的排名").blur()
   await page.getByRole("heading", { name: /^座次与桌牌/ }).waitFor()
-  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
-  await page.getByText("未送审").waitFor()
+  await sendAndCheck(page, `${sixth.name}：调整排名`)
   expect([await onRostrum(3), await onRostrum(4)].map(({ name }) => name)).toEqual([sixth.name, third.name])
   const papers = await page.request.get(
     (await page.getByRole("link", { name: "打印全部材料" }).getAttribute("href")) ?? "",

@@ -2,11 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, beforeAll, expect, inject, test } from "vitest"
-import { closeDb } from "@/lib/platform/db"
 import { killProgram, type Trial, type Undisturbed, undisturbed } from "@/tests/support/crash-rounds"
 import { killedDatabase } from "@/tests/support/killed-database"
 import { rosterFile } from "@/tests/support/roster-file"
-import { makeEvent, makeUser } from "@/tests/support/sample-event"
+import { importTrial } from "@/tests/support/trials"
 import { ask } from "@/tests/support/whole-state"
 
 const PEOPLE = 1000
@@ -16,19 +15,7 @@ let roster: string
 let trial: Trial
 let whole: Undisturbed
 
-/** An event without people; nobody stays connected. */
-async function prepare(server: string, from: string): Promise<Trial> {
-  await ask(server, `CREATE DATABASE ${template} TEMPLATE ${from}`)
-  const url = new URL(server)
-  url.pathname = `/${template}`
-  process.env.DATABASE_URL = url.href
-  const organiser = await makeUser("organiser", "ORGANISER")
-  const eventId = await makeEvent(organiser)
-  await closeDb()
-  delete process.env.DATABASE_URL
-  const env = { ROSTER: roster, EVENT_ID: eventId, USER_ID: organiser.id }
-  return { script: "tests/support/scripts/import-roster.ts", env, server, template }
-}
+const prepare = (server: string, from: string) => importTrial({ server, from, template }, roster)
 
 beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), "huiwu-roster-"))

@@ -1,26 +1,14 @@
 import { afterAll, beforeAll, expect, inject, test } from "vitest"
-import { closeDb } from "@/lib/platform/db"
 import { killProgram, type Trial, type Undisturbed, undisturbed } from "@/tests/support/crash-rounds"
 import { killedDatabase } from "@/tests/support/killed-database"
-import { sampleAboutToBePublished } from "@/tests/support/sample-event"
+import { publishTrial } from "@/tests/support/trials"
 import { ask } from "@/tests/support/whole-state"
 
 const template = "crash_publish"
 let trial: Trial
 let whole: Undisturbed
 
-/** The sample session with its first version checked; nobody stays connected. */
-async function prepare(server: string, from: string): Promise<Trial> {
-  await ask(server, `CREATE DATABASE ${template} TEMPLATE ${from}`)
-  const url = new URL(server)
-  url.pathname = `/${template}`
-  process.env.DATABASE_URL = url.href
-  const { organiser, versionId } = await sampleAboutToBePublished()
-  await closeDb()
-  delete process.env.DATABASE_URL
-  const env = { VERSION_ID: versionId, USER_ID: organiser.id }
-  return { script: "tests/support/scripts/publish-version.ts", env, server, template }
-}
+const prepare = (server: string, from: string) => publishTrial({ server, from, template })
 
 beforeAll(async () => {
   trial = await prepare(inject("databaseServer"), "huiwu_template")

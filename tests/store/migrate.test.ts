@@ -110,7 +110,7 @@ test("an upgrade that is killed leaves its migration undone, and the next start 
   await other.query('BEGIN; LOCK TABLE "OutboxMessage" IN SHARE MODE')
   const upgrade = runScript("tests/support/scripts/migrate.ts", [], { DATABASE_URL: url })
   const waits = "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
-  while ((await ask(url, waits)).length === 0) expect(upgrade.output()).toBe("")
+  while ((await ask(url, waits)).length === 0) expect(["", "ready\n"]).toContain(upgrade.output())
   upgrade.child.kill("SIGKILL")
   await upgrade.ended
   await other.query("COMMIT")

@@ -97,7 +97,12 @@ export async function pastEvents(past: Past, rooms: readonly string[], people: r
     past.audits,
     past.events,
   )
-  await run("ANALYZE")
+  // An office's log has been sealed as it grew; otherwise the server would catch up on ten years while it is measured.
+  await run(
+    `INSERT INTO "AuditSeal" (number, "sealedAt", after, through, count, digest, hash)
+     SELECT 1, now(), 0, max(id), count(*), '', '' FROM "AuditEntry"`,
+  )
+  await run("VACUUM ANALYZE")
 }
 
 /** Tables of at least so many rows that were read from end to end since the statistics were reset, with how often. */

@@ -36,3 +36,12 @@ export function mainThreadMs(pid: number): number {
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ")
   return (Number(fields[11]) + Number(fields[12])) * 10
 }
+
+/** Until a server that nobody asks has given back what it can (milliseconds). */
+const REST = 30_000
+
+/** What the web server of a launcher keeps once nobody asks any more (MB). */
+export async function residentAtRest(launcher: number): Promise<number> {
+  await new Promise((resolve) => setTimeout(resolve, REST))
+  return residentMb(webServer(launcher), "VmRSS")
+}

@@ -10,6 +10,7 @@ const real = Date.now
 Date.now = () => real() + Number(SKEW)
 await startFollowingClock()
 const transport = smtpTransport(SMTP_URL)
+console.log("ready")
 const { sent } = await drainOutbox(() => clock.now(), transport)
 console.log(`sent ${sent}`)
 transport.close()

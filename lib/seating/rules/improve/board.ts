@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/people/schema"
 import { blockOf } from "../constraints/breaches"
 import type { Placed } from "../constraints/placed"
@@ -100,6 +101,9 @@ function edgeOf({ placed, score, unitOf, open, edges }: Board, id: string): Read
 /** The maximum number of seats tried in each round of the search around a person. */
 const TRIED = 60
 
+/** Many people want the same seats. */
+const setOf = oncePer((seats: readonly number[]) => new Set(seats))
+
 /**
  * The best step that brings a person to one of the wanted seats: first within their own delegation, then to an empty
  * seat, then anywhere. Takes the first step without other costs; null when no step improves the plan. `wanted`: usable
@@ -111,24 +115,21 @@ export function bestStep(board: Board, id: string, wanted: readonly number[], wo
   if (from === undefined || fixed.has(id)) return null
   const unit = board.unitOf(id)
   const isAllowed = allowedFor(board, id)
-  const own: number[] = []
-  const empty: number[] = []
-  const taken: number[] = []
-  for (const seat of wanted) {
-    if (seat === from || !isAllowed(seat)) continue
-    const other = placed.takenBy[seat] ?? null
-    if (other === null) empty.push(seat)
-    else if (board.unitOf(other) === unit) own.push(seat)
-    else taken.push(seat)
-  }
-  const staysInBlock = score.blockWorth(id) > worth
+  const isWanted = setOf(wanted)
+  const suits = (seat: number): boolean => seat !== from && isWanted.has(seat) && isAllowed(seat)
+  const own = () => unit.map((other) => placed.seatOf.get(other) ?? from).filter(suits)
+  // Who must stay with their block looks only around it, however large the hall is.
+  const further = () => (score.blockWorth(id) > worth ? [...edgeOf(board, id)] : wanted).filter(suits)
   const mayGo = (seat: number): boolean => {
-    if (staysInBlock && !edgeOf(board, id).has(seat)) return false
     if (!keepsTouch(board, id, seat, worth)) return false
     const other = placed.takenBy[seat] ?? null
-    return other === null || (!fixed.has(other) && keepsTouch(board, other, from, worth))
+    return (
+      other === null || (board.unitOf(other) !== unit && !fixed.has(other) && keepsTouch(board, other, from, worth))
+    )
   }
-  for (const circle of [() => own, () => empty.filter(mayGo), () => taken.filter(mayGo)]) {
+  const empty = () => further().filter((seat) => placed.takenBy[seat] === null && mayGo(seat))
+  const taken = () => further().filter((seat) => placed.takenBy[seat] !== null && mayGo(seat))
+  for (const circle of [own, empty, taken]) {
     const near = circle()
       .map((seat) => ({ seat, way: wayBetween(placed, from, seat) }))
       .sort((a, b) => a.way - b.way || a.seat - b.seat)

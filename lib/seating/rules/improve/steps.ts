@@ -86,9 +86,14 @@ export const STEPS: { [K in ConstraintKind]: Step<K> | null } = {
   },
   headsInFront: (board, constraint, { participationIds }, take) => {
     const { seats } = board.placed.index
+    const { company } = board.placed
+    const members = membersOf(
+      participationIds.map((id) => company.personOf.get(id)?.groupId ?? ""),
+      company,
+    )
     for (const id of participationIds) {
-      const group = board.placed.company.personOf.get(id)?.groupId ?? ""
-      const own = inBlock(board.placed, membersOf([group], board.placed.company).get(group) ?? [])
+      const group = company.personOf.get(id)?.groupId ?? ""
+      const own = inBlock(board.placed, members.get(group) ?? [])
       const rows = own.map((one) => seats[board.placed.seatOf.get(one.id) as number]?.rowIndex ?? 0)
       const first = Math.min(...rows)
       const wanted = own

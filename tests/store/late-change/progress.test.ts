@@ -1,0 +1,65 @@
+import { expect, test } from "vitest"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { linkTokensFor } from "@/lib/accounts/store/links"
+import { changesOf } from "@/lib/late-change/queries/desk"
+import { progressOf } from "@/lib/late-change/queries/progress"
+import { printChange } from "@/lib/late-change/store/papers"
+import { db } from "@/lib/platform/db"
+import { returnVersion } from "@/lib/publishing/store/check"
+import { confirmUrgent } from "@/lib/publishing/store/publish"
+import { freshDatabase } from "../../support/database"
+import { accepted } from "../publish/flow"
+import { lateDesk, later } from "./desk"
+
+freshDatabase()
+
+/** The chair of the opening is away. `instead`: who chairs it. */
+async function chairAway(instead: string, more: object = {}) {
+  const late = await lateDesk()
+  const { eventId, organiser, opening } = late.session
+  const happened = { what: "leave", who: late.idOf("李龚"), scope: "event", reason: "住院", approvedBy: "李秋实" }
+  const made = accepted(
+    await late.confirm(late.asked(happened, { instead: { [opening]: late.idOf(instead) }, ...more })),
+  )
+  const open = async () => {
+    const change = (await changesOf(organiser, eventId, made.changeId))?.changes[0]
+    if (!change) throw new Error("no change")
+    return (await progressOf(eventId, change)).filter(({ done }) => !done)
+  }
+  return { ...late.session, idOf: late.idOf, changeId: made.changeId, versionId: made.versionId ?? "", open }
+}
+
+test("each line names who has to act, until the last one is done", async () => {
+  const { eventId, organiser, checker, idOf, changeId, versionId, open } = await chairAway("张三")
+  const print = async () =>
+    accepted(await printChange(organiser, { eventId, changeId }, { now: later(7), locale: "zh-CN" }))
+  const [link] = accepted(await linkTokensFor(organiser, eventId, [idOf("张三")]))
+  const look = () => delegateByToken(link?.path.slice("/p/".length) ?? "")
+  await look()
+  await print()
+  const rest = [{ code: "papers" }, { code: "task", by: "周海燕" }]
+  expect(await open()).toMatchObject([{ code: "toCheck", checkers: [checker.name] }, { code: "toPublish" }, ...rest])
+  // By the server's clock, which also notes who opens their page.
+  accepted(await confirmUrgent(checker, versionId, new Date()))
+  expect(await open()).toMatchObject([{ code: "told", unseen: { names: ["张三"] } }, ...rest])
+  await look()
+  await print()
+  await db().task.updateMany({ where: { eventId }, data: { status: "DONE" } })
+  expect(await open()).toEqual([])
+})
+
+test("a returned change says why, and a chair stays open until another is named", async () => {
+  const { checker, opening, idOf, versionId, open } = await chairAway("", { cardTasks: false })
+  accepted(await returnVersion(checker, versionId, "未指定主持人", later(6)))
+  const waiting = [
+    { code: "returned", reason: "未指定主持人", by: checker.name },
+    { code: "toPublish" },
+    { code: "papers" },
+  ]
+  expect(await open()).toMatchObject([...waiting, { code: "instead", role: "CHAIR" }])
+  await db().meetingScope.updateMany({
+    where: { meetingId: opening, role: "CHAIR" },
+    data: { participationId: idOf("张三") },
+  })
+  expect(await open()).toMatchObject(waiting)
+})

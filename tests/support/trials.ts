@@ -1,0 +1,34 @@
+import { closeDb } from "@/lib/platform/db"
+import { cloneDatabase } from "./clone-database"
+import type { Trial } from "./crash-rounds"
+import { makeEvent, makeUser, sampleAboutToBePublished } from "./sample-event"
+
+/** `from`: a migrated, empty database on `server`. `template`: the name of the prepared copy. */
+type Where = { readonly server: string; readonly from: string; readonly template: string }
+
+/** Prepares a database for a script; nobody stays connected. `fill` returns the script's environment. */
+export async function trialOf(
+  script: string,
+  { server, from, template }: Where,
+  fill: () => Promise<Trial["env"]>,
+): Promise<Trial> {
+  process.env.DATABASE_URL = (await cloneDatabase(server, template, from)).url
+  const env = await fill()
+  await closeDb()
+  delete process.env.DATABASE_URL
+  return { script: `tests/support/scripts/${script}.ts`, env, server, template }
+}
+
+/** An event without people, into which the file `roster` is imported. */
+export const importTrial = (where: Where, roster: string): Promise<Trial> =>
+  trialOf("import-roster", where, async () => {
+    const organiser = await makeUser("organiser", "ORGANISER")
+    return { ROSTER: roster, EVENT_ID: await makeEvent(organiser), USER_ID: organiser.id }
+  })
+
+/** The sample session, whose first version is checked and then published. */
+export const publishTrial = (where: Where): Promise<Trial> =>
+  trialOf("publish-version", where, async () => {
+    const { organiser, versionId } = await sampleAboutToBePublished()
+    return { VERSION_ID: versionId, USER_ID: organiser.id }
+  })
