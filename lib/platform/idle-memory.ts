@@ -1,37 +1,40 @@
+import { Session } from "node:inspector/promises"
 import { performance } from "node:perf_hooks"
-import { setFlagsFromString } from "node:v8"
-import { runInNewContext } from "node:vm"
+import { repeat } from "./repeat"
 
-/** How often it is looked at whether the server rests (milliseconds). */
-const EVERY = 2000
-/** The server rests while it is busy for less than this part of the time. */
-const RESTING = 0.2
-/** It is worth collecting when the heap has grown by this much since the last time (bytes). */
-const GROWN = 32 * 1024 * 1024
-/** Pages are given back only by the collections after the one that emptied them. */
-const COLLECTIONS = 3
+/** The server rests when it was busy for less than RESTING of the last EVERY milliseconds. */
+const EVERY = 10_000
+const RESTING = 0.03
+/** It is worth collecting when the process has grown by this much since the last time (bytes). */
+const GROWN = 8 * 1024 * 1024
+
+/** Collects as V8 does when memory is short: it also compacts and gives pages back. The session opens no port. */
+async function collect(): Promise<void> {
+  const session = new Session()
+  session.connect()
+  try {
+    await session.post("HeapProfiler.collectGarbage")
+  } finally {
+    // Not from inside the inspector's own answer.
+    setImmediate(() => session.disconnect())
+  }
+}
 
 /**
  * Gives back memory when the server rests. Many readers at once leave hundreds of megabytes behind, which V8 collects only
  * when it needs more: on a machine that also has other work, they would be missing all night.
  */
 export function collectWhenIdle(): void {
-  setFlagsFromString("--expose-gc")
-  const collect = runInNewContext("gc") as () => void
   let before = performance.eventLoopUtilization()
-  let kept = process.memoryUsage().heapUsed
-  let left = 0
-  const look = (): void => {
-    const now = performance.eventLoopUtilization()
-    const { utilization } = performance.eventLoopUtilization(now, before)
-    if (process.memoryUsage().heapUsed > kept + GROWN) left = COLLECTIONS
-    if (left > 0 && utilization < RESTING) {
-      collect()
-      left -= 1
-      kept = process.memoryUsage().heapUsed
+  let kept = process.memoryUsage.rss()
+  repeat("idle_memory", EVERY, async () => {
+    const held = process.memoryUsage.rss()
+    kept = Math.min(kept, held)
+    if (held > kept + GROWN && performance.eventLoopUtilization(before).utilization < RESTING) {
+      await collect()
+      kept = process.memoryUsage.rss()
     }
     // What collecting took is not work of the server.
     before = performance.eventLoopUtilization()
-  }
-  setInterval(look, EVERY).unref()
+  })
 }

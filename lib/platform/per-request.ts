@@ -1,7 +1,7 @@
 import { cache } from "react"
 
 /**
- * Caches a value for the request that renders a page. Elsewhere (actions, command line, tests) each call creates a new
+ * Caches a value, by its keys, for the request that renders a page. Elsewhere (actions, command line, tests) each call creates a new
  * one.
  */
-export const perRequest = <T>(make: () => T): (() => T) => cache(make)
+export const perRequest = <Keys extends string[], T>(make: (...keys: Keys) => T): ((...keys: Keys) => T) => cache(make)

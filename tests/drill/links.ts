@@ -12,8 +12,19 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
   served(async ({ ready, product, ask }) => {
     const { links, eventId, cookie } = ready
     const [event] = await ask(`SELECT "startsOn"::text AS day FROM "Event" WHERE id = '${eventId}'`)
+    const edit = (turn: number) => {
+      const day = String(event?.day).slice(0, 10)
+      const input = { eventId, title: `演练 ${turn}`, kind: "OTHER", day, from: "06:00", to: "06:10" }
+      return postAction(
+        { origin: product.address, cookie },
+        "createMeetingAction",
+        `/events/${eventId}/schedule`,
+        input,
+      )
+    }
     // A server that has just started compiles its first pages.
     for (const link of links) await fetch(product.address + link).then((answer) => answer.text())
+    for (let turn = -5; turn < 0; turn++) await edit(turn)
     const pages: number[] = []
     const edits: number[] = []
     const refused = new Set<string>()
@@ -34,18 +45,7 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
     }
     const organiser = async (): Promise<void> => {
       for (let turn = 0; Date.now() < end; turn++) {
-        const input = {
-          eventId,
-          title: `演练 ${turn}`,
-          kind: "OTHER",
-          day: String(event?.day).slice(0, 10),
-          from: "06:00",
-          to: "06:10",
-        }
-        const page = `/events/${eventId}/schedule`
-        const { ms, value } = await timed(() =>
-          postAction({ origin: product.address, cookie }, "createMeetingAction", page, input),
-        )
+        const { ms, value } = await timed(() => edit(turn))
         edits.push(ms)
         if (value.refused !== null) refused.add(`${value.status} ${value.refused}`)
         await pause(500)
@@ -53,7 +53,10 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
     }
     await Promise.all([organiser(), ...Array.from({ length: delegates }, delegate)])
     const note = `${pages.length} pages, p50 ${within(pages, 0.5).toFixed(0)} ms`
-    const told = refused.size > 0 ? `refused: ${[...refused].join(", ")}` : `${edits.length} edits`
+    const told =
+      refused.size > 0
+        ? `refused: ${[...refused].join(", ")}`
+        : `${edits.length} edits, p50 ${within(edits, 0.5).toFixed(0)} ms`
     return [
       {
         name: `${delegates} delegates open their links: p95`,
