@@ -7,7 +7,9 @@ const SPREAD = 10_000
 
 /** What the page needs to be shown: styles, scripts and drawings of halls. */
 const partsOf = (html) => [
-  ...new Set(html.match(/\/(?:_next\/static|own)\/[^"'\\\s<>]+\.(?:css|js)|\/p\/[^"'\\\s<>#?]+\/hall\/[^"'\\\s<>#?]+/g) ?? []),
+  ...new Set(
+    html.match(/\/(?:_next\/static|own)\/[^"'\\\s<>]+\.(?:css|js)|\/p\/[^"'\\\s<>#?]+\/hall\/[^"'\\\s<>#?]+/g) ?? [],
+  ),
 ]
 const isSeat = (pathname) => pathname.startsWith(`${home}/seat/`)
 const isOfSeat = (pathname) => isSeat(pathname) || pathname.startsWith("/_next/")

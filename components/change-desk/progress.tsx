@@ -15,7 +15,7 @@ import { useSeveral } from "./use-several"
 const EVERY = 3000
 
 /** The page of the event on which an open line is dealt with. */
-const PAGES: Partial<Record<ProgressLine["code"], "publish" | "notices" | "tasks" | "schedule">> = {
+const PAGES: Partial<Record<ProgressLine["step"], "publish" | "notices" | "tasks" | "schedule">> = {
   notProposed: "publish",
   withdrawn: "publish",
   returned: "publish",
@@ -47,7 +47,7 @@ export function ChangeProgress({ eventId, changeId, lines }: Props) {
     <Panel title={t("record.steps")} aside={<span role="status">{count}</span>}>
       <ol className="m-0 list-none p-0">
         {lines.map((line) => {
-          const page = line.done ? undefined : PAGES[line.code]
+          const page = line.done ? undefined : PAGES[line.step]
           return (
             <li key={line.key} className="flex items-baseline gap-3 border-line-2 border-b px-4 py-2 last:border-b-0">
               <Badge tone={line.done ? "pine" : "amber"} mark>
@@ -57,7 +57,7 @@ export function ChangeProgress({ eventId, changeId, lines }: Props) {
                 <span>
                   <LineWords line={line} />
                 </span>
-                {line.by || line.code === "task" ? (
+                {line.by || line.step === "task" ? (
                   <span className="text-[14px] text-ink-2">{line.by || t("record.noOwner")}</span>
                 ) : null}
                 {page ? (
@@ -81,12 +81,12 @@ function LineWords({ line }: { line: ProgressLine }) {
   const t = useTranslations("changeDesk")
   const list = useList()
   const several = useSeveral()
-  switch (line.code) {
+  switch (line.step) {
     case "toCheck":
       return line.checkers.length === 0 ? t("noChecker") : t("progress.toCheck", { names: list(line.checkers) })
     case "returned":
     case "wrong":
-      return t(`progress.${line.code}`, { reason: line.reason })
+      return t(`progress.${line.step}`, { reason: line.reason })
     case "published":
       return t("progress.published", {
         number: line.number,
@@ -102,6 +102,6 @@ function LineWords({ line }: { line: ProgressLine }) {
     case "instead":
       return t("laterInstead", { title: line.title, role: t(`role.${line.role}`) })
     default:
-      return t(`progress.${line.code}`)
+      return t(`progress.${line.step}`)
   }
 }

@@ -31,7 +31,7 @@ import { useSteps } from "./use-steps"
 import { useTileFocus } from "./use-tile-focus"
 
 /** Further data of the page: what depends on meetings, and the cursor for live updates. */
-export type BoardState = {
+type BoardState = {
   bound: BoundByMeeting
   publishedVersion: number | null
   revision: number

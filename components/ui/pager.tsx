@@ -9,11 +9,7 @@ export function Pager({ page, pages, address }: { page: number; pages: number; a
   if (pages < 2) return null
   const turn = (label: string, to: number, possible: boolean) =>
     possible ? (
-      <LinkButton
-        size="sm"
-        href={`${address}${address.includes("?") ? "&" : "?"}page=${to}`}
-        scroll={false}
-      >
+      <LinkButton size="sm" href={`${address}${address.includes("?") ? "&" : "?"}page=${to}`} scroll={false}>
         {label}
       </LinkButton>
     ) : (

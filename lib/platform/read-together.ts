@@ -12,23 +12,20 @@ export function readTogether<Ask, Row>(
 ): (tx: Tx, ask: Ask) => Promise<Row | undefined> {
   const waiting: Waiting<Ask, Row>[] = []
   let reading = false
+  const send = async (batch: readonly Waiting<Ask, Row>[]): Promise<void> => {
+    const asks = batch.map(({ ask }) => ask)
+    try {
+      const rows = new Map((await read(db(), asks)).map((row) => [row.nth, row]))
+      for (const [at, { resolve }] of batch.entries()) resolve(rows.get(at + 1))
+    } catch (error) {
+      // What one has asked must not fail the others.
+      if (batch.length > 1) await Promise.all(batch.map((one) => send([one])))
+      else batch[0]?.reject(error)
+    }
+  }
   const readAll = async (): Promise<void> => {
     reading = true
-    for (let batch = waiting.splice(0); batch.length > 0; batch = waiting.splice(0)) {
-      try {
-        const rows = new Map(
-          (
-            await read(
-              db(),
-              batch.map(({ ask }) => ask),
-            )
-          ).map((row) => [row.nth, row]),
-        )
-        for (const [at, { resolve }] of batch.entries()) resolve(rows.get(at + 1))
-      } catch (error) {
-        for (const { reject } of batch) reject(error)
-      }
-    }
+    while (waiting.length > 0) await send(waiting.splice(0))
     reading = false
   }
   return async (tx, ask) => {

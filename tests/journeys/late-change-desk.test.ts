@@ -132,7 +132,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   moved.delete(gone.id)
   expect(people.map(({ id }) => id).sort()).toEqual([...moved].sort())
   // Two neighbours look at their phones, and the office sees that they know.
-  for (const { id } of people.slice(0, 2)) await (await phoneOf(id)).getByRole("button", { name: "知道了" }).waitFor()
+  for (const { id } of people.slice(0, 2)) await (await phoneOf(id)).getByRole("button", { name: "已知悉" }).waitFor()
   await page.getByText(`${people.length - 2} 人尚未查看`).waitFor()
   await page.getByRole("link", { name: "打开任务" }).first().click()
   await page.waitForURL(/tasks$/)

@@ -20,9 +20,9 @@ test("reads that come while one is under way share a statement, and each gets it
   expect(sent).toHaveLength(2)
 })
 
-test("a statement that fails is told to those who asked, and the next is sent", async () => {
-  const ended = await Promise.allSettled([divide(db(), 0), divide(db(), 3)])
-  expect(ended).toMatchObject([{ status: "rejected" }, { value: { share: 4 } }])
+test("a read that fails does not fail those it was sent with", async () => {
+  const ended = await Promise.allSettled([1, 0, 3].map((n) => divide(db(), n)))
+  expect(ended).toMatchObject([{ value: { share: 12 } }, { status: "rejected" }, { value: { share: 4 } }])
 })
 
 test("a transaction reads what it has written itself", async () => {

@@ -20,9 +20,10 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
 
 /**
  * The delegate who belongs to a personal link; null for unknown and revoked tokens alike, and while the event is
- * archived. Looked up by hash, so that response times reveal nothing about similar tokens.
+ * archived. Looked up by hash, so that response times reveal nothing about similar tokens. Notes that the link was
+ * opened, unless it is `polled` by a calendar program.
  */
-export async function delegateByToken(token: string): Promise<LinkedDelegate | null> {
+export async function delegateByToken(token: string, { polled = false } = {}): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
   const [row] = await db().$queryRaw<LinkRow[]>`
     ${PREPARED} SELECT link.id AS "linkId", link."participationId", link."seenVersion", link.language, link."lastOpenedAt",
@@ -36,8 +37,8 @@ export async function delegateByToken(token: string): Promise<LinkedDelegate | n
   const { lastOpenedAt, hasNews, language, ...delegate } = row
   const now = clock.now()
   // The office waits to hear who has seen a notice. Other visits are noted now and then.
-  if (!lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS)
-    await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
+  const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS
+  if (due && !polled) await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
   return { kind: "delegate", ...delegate, language: localeOf(language) }
 }
 

@@ -27,27 +27,27 @@ export async function progressOf(eventId: string, change: ChangeHead): Promise<P
     taskLines(eventId, record),
     insteadLines(eventId, record),
   ])
-  return [{ key: "written", code: "written", done: true, by: byName }, ...lines.flat()]
+  return [{ key: "written", step: "written", done: true, by: byName }, ...lines.flat()]
 }
 
 async function versionLines(eventId: string, version: ChangeHead["version"], since: Date): Promise<ProgressLine[]> {
-  if (!version) return [{ key: "check", code: "notProposed", done: false }]
-  if (version.status === "WITHDRAWN") return [{ key: "check", code: "withdrawn", done: false }]
+  if (!version) return [{ key: "check", step: "notProposed", done: false }]
+  if (version.status === "WITHDRAWN") return [{ key: "check", step: "withdrawn", done: false }]
   const { number, publishedAt, checkerName: by, returnReason: reason } = version
   const check: ProgressLine =
     by === null
       ? {
           key: "check",
-          code: "toCheck",
+          step: "toCheck",
           done: false,
           checkers: await checkersOf(eventId, [version.authorId, ...version.coAuthorIds]),
         }
       : reason
-        ? { key: "check", code: number === null ? "returned" : "wrong", done: false, reason, by }
-        : { key: "check", code: "checked", done: true, by }
-  if (number === null || publishedAt === null) return [check, { key: "published", code: "toPublish", done: false }]
+        ? { key: "check", step: number === null ? "returned" : "wrong", done: false, reason, by }
+        : { key: "check", step: "checked", done: true, by }
+  if (number === null || publishedAt === null) return [check, { key: "published", step: "toPublish", done: false }]
   const seconds = Math.max(1, Math.round((publishedAt.getTime() - since.getTime()) / 1000))
-  return [check, { key: "published", code: "published", done: true, number, seconds }, ...(await toldLines(version.id))]
+  return [check, { key: "published", step: "published", done: true, number, seconds }, ...(await toldLines(version.id))]
 }
 
 async function toldLines(versionId: string): Promise<ProgressLine[]> {
@@ -59,7 +59,7 @@ async function toldLines(versionId: string): Promise<ProgressLine[]> {
   const unseen = several(people.filter(({ reach }) => reach !== "seen"))
   return people.length === 0
     ? []
-    : [{ key: "told", code: "told", done: unseen.count === 0, count: people.length, unseen }]
+    : [{ key: "told", step: "told", done: unseen.count === 0, count: people.length, unseen }]
 }
 
 /** Papers printed before the publication are marked as a draft on every page, and do not count. */
@@ -68,7 +68,7 @@ async function papersLine({ id, version }: ChangeHead): Promise<ProgressLine> {
     where: { subjectKind: "document", subjectId: id, after: { path: ["version"], equals: version?.number ?? 0 } },
     select: { actorName: true },
   })
-  return { key: "papers", code: "papers", done: print !== null, by: print?.actorName }
+  return { key: "papers", step: "papers", done: print !== null, by: print?.actorName }
 }
 
 /** The tasks the change has raised, and those at its meetings that the absent person still owns. */
@@ -89,8 +89,8 @@ async function taskLines(
   })
   return rows.map(({ id: key, title, status, owner }) =>
     raised.includes(key)
-      ? { key, code: "task", title, done: status === "DONE", by: owner?.person.name }
-      : { key, code: "handOver", title, done: false },
+      ? { key, step: "task", title, done: status === "DONE", by: owner?.person.name }
+      : { key, step: "handOver", title, done: false },
   )
 }
 
@@ -98,6 +98,6 @@ async function insteadLines(eventId: string, { open, subject }: ChangeRecord): P
   const meetings = open.length === 0 ? [] : await meetingPlansOf(eventId)
   return open.map(({ meetingId, title, role }) => {
     const meeting = meetings.find(({ id }) => id === meetingId)
-    return { key: meetingId, code: "instead", title, role, done: !meeting || namedRole(subject, meeting) === null }
+    return { key: meetingId, step: "instead", title, role, done: !meeting || namedRole(subject, meeting) === null }
   })
 }

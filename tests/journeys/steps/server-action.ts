@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs"
 import path from "node:path"
-import type { Page } from "playwright-core"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { productRoot } from "@/lib/platform/root"
 import { product } from "@/tests/support/product"
@@ -15,10 +14,6 @@ export function actionId(exportedName: string): string {
   if (!found) throw new Error(`the built server has no action ${exportedName}`)
   return found[0]
 }
-
-/** The cookies of a page that is signed in, as a request sends them. */
-export const cookiesOf = async (page: Page): Promise<string> =>
-  (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join("; ")
 
 export type Answer = { status: number; outcome: Outcome<Record<string, unknown>> | null }
 

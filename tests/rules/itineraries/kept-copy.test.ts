@@ -25,8 +25,10 @@ function phone() {
   async function fetched(request: string | { url: string }): Promise<Response> {
     if (!server.answers) throw new TypeError("no connection")
     const path = pathOf(request)
-    const page = `<html lang="zh-CN"><link href="/_next/static/a.css"><img src="${HOME}/hall/v${server.version}/h/0"></html>`
-    return new Response(path === HOME ? page : `<html>${path}</html>`, { status: server.status })
+    const page = `<html lang="zh-CN"><link href="/own/1/page.css"><img src="${HOME}/hall/v${server.version}/h/0"></html>`
+    return new Response(path === HOME ? page : `<html><link href="/_next/static/a.css">${path}</html>`, {
+      status: server.status,
+    })
   }
   const self = {
     registration: { scope: `${ORIGIN}${HOME}` },
@@ -68,7 +70,7 @@ beforeEach(async () => {
 })
 
 test("after one visit the page can be read without a connection, marked as a copy", async () => {
-  expect([...own.kept.keys()]).toEqual([HOME, "/_next/static/a.css", `${HOME}/hall/v1/h/0`])
+  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/hall/v1/h/0`])
   expect(await own.open(HOME)).not.toContain("data-kept")
   own.server.answers = false
   expect(await own.open(`${HOME}?said=answered`)).toMatch(/^<html data-kept lang="zh-CN">/)
@@ -82,16 +84,19 @@ test("a server in trouble is no reason to show nothing", async () => {
 
 test("the plan of a seat is kept once seen, and dropped with the version it belongs to", async () => {
   await own.open(`${HOME}/seat/m1`)
+  await own.open(HOME)
+  expect(own.kept.has("/_next/static/a.css"), "its styles").toBe(true)
   own.server.answers = false
   expect(await own.open(`${HOME}/seat/m1`)).toContain("/seat/m1")
   Object.assign(own.server, { answers: true, version: 2 })
   await own.open(HOME)
-  expect([...own.kept.keys()]).toEqual([HOME, "/_next/static/a.css", `${HOME}/hall/v2/h/0`])
+  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/hall/v2/h/0`])
 })
 
 test("an answer renews the copy; a withdrawn link leaves none", async () => {
   own.server.version = 3
-  await own.post(HOME)
+  expect(await own.post(`${HOME}/forms/answer`), "is left to the browser").toBeUndefined()
+  await own.open(`${HOME}?said=answered`)
   expect(own.kept.has(`${HOME}/hall/v3/h/0`)).toBe(true)
   own.server.status = 404
   await own.open(HOME)

@@ -11,7 +11,7 @@ const NOT_JUDGED: Record<string, string> = {
   deleteMeeting: "takes something out of the plan",
   importAny: "takes a file in as it is, clashes and all",
   undoArrangement: "restores what was, whatever it was",
-  previewAny: "writes nothing",
+  encodedPreview: "writes nothing",
 }
 
 /** Every store function that changes meetings, by the action file that calls it. */

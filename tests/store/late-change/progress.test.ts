@@ -34,14 +34,15 @@ test("each line names who has to act, until the last one is done", async () => {
   const print = async () =>
     accepted(await printChange(organiser, { eventId, changeId }, { now: later(7), locale: "zh-CN" }))
   const [link] = accepted(await linkTokensFor(organiser, eventId, [idOf("张三")]))
-  const look = () => delegateByToken(link?.path.slice("/p/".length) ?? "")
+  const look = (polled = false) => delegateByToken(link?.path.slice("/p/".length) ?? "", { polled })
   await look()
   await print()
-  const rest = [{ code: "papers" }, { code: "task", by: "周海燕" }]
-  expect(await open()).toMatchObject([{ code: "toCheck", checkers: [checker.name] }, { code: "toPublish" }, ...rest])
+  const rest = [{ step: "papers" }, { step: "task", by: "周海燕" }]
+  expect(await open()).toMatchObject([{ step: "toCheck", checkers: [checker.name] }, { step: "toPublish" }, ...rest])
   // By the server's clock, which also notes who opens their page.
   accepted(await confirmUrgent(checker, versionId, new Date()))
-  expect(await open()).toMatchObject([{ code: "told", unseen: { names: ["张三"] } }, ...rest])
+  await look(true)
+  expect(await open()).toMatchObject([{ step: "told", unseen: { names: ["张三"] } }, ...rest])
   await look()
   await print()
   await db().task.updateMany({ where: { eventId }, data: { status: "DONE" } })
@@ -52,11 +53,11 @@ test("a returned change says why, and a chair stays open until another is named"
   const { checker, opening, idOf, versionId, open } = await chairAway("", { cardTasks: false })
   accepted(await returnVersion(checker, versionId, "未指定主持人", later(6)))
   const waiting = [
-    { code: "returned", reason: "未指定主持人", by: checker.name },
-    { code: "toPublish" },
-    { code: "papers" },
+    { step: "returned", reason: "未指定主持人", by: checker.name },
+    { step: "toPublish" },
+    { step: "papers" },
   ]
-  expect(await open()).toMatchObject([...waiting, { code: "instead", role: "CHAIR" }])
+  expect(await open()).toMatchObject([...waiting, { step: "instead", role: "CHAIR" }])
   await db().meetingScope.updateMany({
     where: { meetingId: opening, role: "CHAIR" },
     data: { participationId: idOf("张三") },

@@ -12,7 +12,7 @@ freshDatabase()
 const TABLES = ["Event", "Meeting", "Participation", "Room"]
 const counted = (statements: readonly string[]) => TABLES.map((table) => `${table} ${readsOf(table, statements)}`)
 
-test("a changed meeting reads the plan once: the event is locked once, meetings, people and rooms are read once", async () => {
+test("a changed meeting reads the plan once: the event is locked once, meetings and people are read once", async () => {
   const { eventId, actor } = await event()
   const hall = await room()
   const other = await room()
@@ -27,13 +27,14 @@ test("a changed meeting reads the plan once: the event is locked once, meetings,
   const moved = await statementsOf(async () =>
     expect(await changePlan(moveMeeting)(actor, move)).toMatchObject({ ok: true }),
   )
-  // The lock, and the event with its settings; the meetings once, and whether another event meets at that time.
-  expect(counted(moved)).toEqual(["Event 2", "Meeting 2", "Participation 1", "Room 1"])
+  // The lock, and the event with its settings; the meetings once, and whether another event meets at that time; all rooms,
+  // and the margins of those that were locked.
+  expect(counted(moved)).toEqual(["Event 2", "Meeting 2", "Participation 1", "Room 2"])
   expect(moved.filter((text) => text.includes("FOR UPDATE"))).toHaveLength(1)
   const fields = { ...ask(eventId, "一", "16:00-17:00", hall, all), meetingId, revision: 1 }
   const updated = await statementsOf(async () =>
     expect(await changePlan(updateMeeting)(actor, fields)).toMatchObject({ ok: true }),
   )
   // The meeting itself is read again with what the form made of it.
-  expect(counted(updated).filter((one) => !one.startsWith("Meeting"))).toEqual(["Event 2", "Participation 1", "Room 1"])
+  expect(counted(updated).filter((one) => !one.startsWith("Meeting"))).toEqual(["Event 2", "Participation 1", "Room 2"])
 })

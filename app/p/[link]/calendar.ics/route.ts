@@ -9,7 +9,7 @@ import { route } from "@/lib/platform/route"
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, { polled: true })
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "delegate")
