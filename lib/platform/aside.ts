@@ -68,12 +68,20 @@ async function run(job: Omit<Job, "from">, toItsEnd: boolean): Promise<unknown> 
   shared.huiwuAside ??= start()
   const pool = await shared.huiwuAside
   const { user = "", address = "", gone } = asker() ?? {}
-  const work = (): Promise<unknown> => {
-    const late = AbortSignal.timeout(LONGEST)
-    const signal = gone && !toItsEnd ? AbortSignal.any([late, gone]) : late
-    return pool.run({ ...job, from: { user, address } }, { signal }).catch((error) => {
-      throw signal.aborted ? new Undone({ code: "took_too_long" }) : thrown(error)
-    })
+  const work = async (): Promise<unknown> => {
+    // Not AbortSignal.any: Node 20 collects a time-out that only it refers to, which then never fires.
+    const end = new AbortController()
+    const abort = (): void => end.abort()
+    const late = setTimeout(abort, LONGEST)
+    if (!toItsEnd) gone?.addEventListener("abort", abort)
+    try {
+      return await pool.run({ ...job, from: { user, address } }, { signal: end.signal })
+    } catch (error) {
+      throw end.signal.aborted ? new Undone({ code: "took_too_long" }) : thrown(error)
+    } finally {
+      clearTimeout(late)
+      gone?.removeEventListener("abort", abort)
+    }
   }
   shared.huiwuAsideTasks = asideTasks() + 1
   return pool.turns(user, work, gone).finally(() => {

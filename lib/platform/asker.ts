@@ -11,8 +11,8 @@ type Asker = {
   readonly address: string
   /** Aborted when the connection closes before the answer is sent. */
   readonly gone?: AbortSignal
-  /** Waits for the turn of this request among those of its user. */
-  readonly turn?: (user: string) => Promise<void>
+  /** Waits for the turn of this request among those of its user. Undefined once it has been answered. */
+  turn?: (user: string) => Promise<void>
 }
 
 // The bundles of pages, route handlers and instrumentation have modules of their own, but one global object.
@@ -47,6 +47,11 @@ export function noteAskers(): void {
       taken ??= takeTurn(user, answered)
       return taken
     }
-    askers.enterWith({ user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal, turn })
+    const from: Asker = { user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal, turn }
+    // These promises carry the askers of earlier requests: kept, they would hold every request ever answered in memory.
+    response.once("close", () => {
+      from.turn = undefined
+    })
+    askers.enterWith(from)
   })
 }

@@ -46,6 +46,12 @@ async function takeCharge(place: Place, options: ServerOptions): Promise<Client>
   throw inUse(place)
 }
 
+/** Gives other connections two seconds to end: the server needs a moment to notice that their program has stopped. */
+async function untilAlone(client: Client): Promise<void> {
+  const others = "SELECT FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()"
+  for (let tries = 0; tries < 40 && (await client.query(others)).rowCount !== 0; tries++) await pause(50)
+}
+
 async function ensureDatabase(client: Client, name: string): Promise<void> {
   const found = await client.query("SELECT 1 FROM pg_database WHERE datname = $1", [name])
   if (found.rowCount === 0)
@@ -96,6 +102,7 @@ export async function startEmbedded(dataDirectory: string, options: EmbeddedOpti
     programUrl: asProgram(urlOf(place, "huiwu")),
     stop: async () => {
       stopping = true
+      await untilAlone(inCharge).catch(() => undefined)
       await stopServer(place)
       await inCharge.end().catch(() => undefined)
     },
