@@ -33,7 +33,8 @@ async function readPeople<Field extends keyof GroupedPerson>(
   const [row] = await tx.$queryRaw<{ people: Pick<GroupedPerson, Field>[] | null }[]>`
     SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people
     FROM "Participation" place
-    JOIN "Person" person ON person.id = place."personId"
+    -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
+    JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
     LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
     WHERE place."eventId" = ${eventId} AND (${ids === null} OR place.id = ANY(${ids ?? []}::text[]))`
   return row?.people ?? []
