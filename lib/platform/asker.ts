@@ -40,7 +40,6 @@ export function noteAskers(): void {
   subscribe("http.server.request.start", (message) => {
     const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
     const left = new AbortController()
-    response.once("close", () => response.writableFinished || left.abort())
     const answered = new Promise<void>((resolve) => response.once("close", resolve))
     let taken: Promise<void> | undefined
     const turn = (user: string): Promise<void> => {
@@ -49,8 +48,9 @@ export function noteAskers(): void {
     }
     const from: Asker = { user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal, turn }
     // These promises carry the askers of earlier requests: kept, they would hold every request ever answered in memory.
-    response.once("close", () => {
+    void answered.then(() => {
       from.turn = undefined
+      if (!response.writableFinished) left.abort()
     })
     askers.enterWith(from)
   })
