@@ -73,5 +73,8 @@ function toSignIn(request: NextRequest): NextResponse {
  * sign, which the framework cannot always decode.
  */
 export const config = {
-  matcher: ["/((?!_next/|api/|own/|p/[^/]+$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)", "/((?!_next/).*%.*)"],
+  matcher: [
+    "/((?!_next/|api/|own/|check-in$|p/[^/]+(?:/check-in)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
+    "/((?!_next/).*%.*)",
+  ],
 }

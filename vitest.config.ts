@@ -18,7 +18,14 @@ const shared = {
 const asserting = { expect: { requireAssertions: true } }
 
 /** Files that take several times as long as others, longest first. */
-const LONG = ["store/faults-import", "store/faults-publish", "store/actions", "store/faults", "journeys/both-languages"]
+const LONG = [
+  "store/faults-import",
+  "store/faults-publish",
+  "store/actions",
+  "store/faults",
+  "journeys/both-languages",
+  "journeys/the-day",
+]
 
 const place = ({ moduleId }: TestSpecification): number => {
   const found = LONG.findIndex((name) => moduleId.endsWith(`/tests/${name}.test.ts`))

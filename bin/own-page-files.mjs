@@ -1,18 +1,43 @@
-// The files of a delegate's page, which is written without the framework (docs/decisions/049). They lie in public/own, in
-// folders named by their contents, so that phones may keep them for ever.
+// The files of a delegate's page and of a door's, which are written without the framework (decisions 049, 050). They lie in
+// public/own, in folders named by their contents, so that phones may keep them for ever.
+
 import { createHash } from "node:crypto"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { basename } from "node:path"
 import cascadeLayers from "@csstools/postcss-cascade-layers"
 import tailwind from "@tailwindcss/postcss"
+import { build } from "esbuild"
 import postcss from "postcss"
 
 /** Where the page's classes are used, seen from app/globals.css. */
 const SOURCES = ["./p", "../components/itinerary", "../components/ui/badge.tsx", "../components/ui/panel.tsx"]
+const DOOR_SOURCES = ["../components/check-in", "../components/ui/{field,field-group,panel,segmented}.tsx"]
 
-async function styles(from) {
-  const only = ['@import "tailwindcss" source(none);', ...SOURCES.map((source) => `@source "${source}";`)].join("\n")
+async function styles(from, sources) {
+  const only = ['@import "tailwindcss" source(none);', ...sources.map((source) => `@source "${source}";`)].join("\n")
   const text = readFileSync(from, "utf8").replace('@import "tailwindcss";', only)
   return (await postcss([tailwind({ optimize: true }), cascadeLayers()]).process(text, { from })).css
+}
+
+/** The page of a door by file name. The readers of codes are files of their own, loaded when they are needed. */
+async function doorFiles(at) {
+  const { outputFiles } = await build({
+    absWorkingDir: at(""),
+    entryPoints: ["components/check-in/main.tsx"],
+    bundle: true,
+    splitting: true,
+    minify: true,
+    format: "esm",
+    jsx: "automatic",
+    target: ["chrome90", "firefox91", "safari15"],
+    outdir: "door",
+    write: false,
+  })
+  return {
+    ...Object.fromEntries(outputFiles.map(({ path, contents }) => [basename(path), contents])),
+    "main.css": await styles(at("app/globals.css"), DOOR_SOURCES),
+    "zxing_reader.wasm": readFileSync(at("node_modules/zxing-wasm/dist/reader/zxing_reader.wasm")),
+  }
 }
 
 /** Writes the files, and their addresses into lib/generated/own-page.ts. `at` resolves a path from the product's root. */
@@ -27,9 +52,16 @@ export async function writeOwnPageFiles(at) {
   const rare = readdirSync(at("app/fonts")).filter((name) => name.startsWith("rare"))
   const fonts = write(Object.fromEntries(rare.map((name) => [name, readFileSync(at(`app/fonts/${name}`))])))
   const page = write({
-    "page.css": await styles(at("app/globals.css")),
+    "page.css": await styles(at("app/globals.css"), SOURCES),
     "page.js": readFileSync(at("app/p/script.js")),
   })
-  const addresses = { styles: `${page}/page.css`, script: `${page}/page.js`, rareFont: `${fonts}/rare.css` }
+  const files = await doorFiles(at)
+  const door = write(files)
+  const checkIn = {
+    styles: `${door}/main.css`,
+    script: `${door}/main.js`,
+    all: Object.keys(files).map((name) => `${door}/${name}`),
+  }
+  const addresses = { checkIn, styles: `${page}/page.css`, script: `${page}/page.js`, rareFont: `${fonts}/rare.css` }
   writeFileSync(at("lib/generated/own-page.ts"), `export const OWN_PAGE_FILES = ${JSON.stringify(addresses)}\n`)
 }

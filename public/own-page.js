@@ -11,13 +11,15 @@ const partsOf = (html) => [
     html.match(/\/(?:_next\/static|own)\/[^"'\\\s<>]+\.(?:css|js)|\/p\/[^"'\\\s<>#?]+\/hall\/[^"'\\\s<>#?]+/g) ?? [],
   ),
 ]
+/** The code for the door is needed where the network is worst, so it is kept with the first page. */
+const codePage = `${home}/check-in`
 const isSeat = (pathname) => pathname.startsWith(`${home}/seat/`)
 const isOfSeat = (pathname) => isSeat(pathname) || pathname.startsWith("/_next/")
 
 /** Keeps the page and what it needs, and drops what it no longer needs. */
 async function keep(response) {
   const cache = await caches.open(CACHE)
-  const wanted = partsOf(await response.clone().text())
+  const wanted = [...partsOf(await response.clone().text()), codePage]
   const known = (await cache.keys()).map((request) => new URL(request.url).pathname)
   const fresh = wanted.filter((part) => !known.includes(part))
   // Drawings belong to a published version: with new ones the seats may have changed.
@@ -70,7 +72,7 @@ async function page(event) {
     // A link that was withdrawn leaves nothing behind.
     if (response.status === 404 && pathname === home) event.waitUntil(caches.delete(CACHE))
     if (response.ok && pathname === home) event.waitUntil(keep(response.clone()))
-    if (response.ok && isSeat(pathname)) {
+    if (response.ok && (isSeat(pathname) || pathname === codePage)) {
       event.waitUntil(keepSeat(pathname, response.clone()))
     }
     return response

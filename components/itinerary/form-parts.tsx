@@ -22,13 +22,21 @@ export function Fold({
   )
 }
 
-type LineProps = { name: string; label: string; value: string; required?: boolean; max: number }
+type LineProps = { name: string; label: string; value: string; required?: boolean; max: number; digits?: boolean }
 
-export function Line({ name, label, value, required, max }: LineProps) {
+export function Line({ name, label, value, required, max, digits }: LineProps) {
   return (
     <label className="mb-2 block">
       <span className="mb-1 block text-[0.9em] text-ink-2">{label}</span>
-      <input type="text" name={name} defaultValue={value} required={required} maxLength={max} className={field} />
+      <input
+        type="text"
+        name={name}
+        defaultValue={value}
+        required={required}
+        maxLength={max}
+        inputMode={digits ? "numeric" : undefined}
+        className={field}
+      />
     </label>
   )
 }

@@ -1,3 +1,5 @@
+import { optionsFor } from "@/components/ui/field-group"
+import type { AttendanceSettings } from "@/lib/events/schema/attendance"
 import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
 import type { LeaveDay } from "@/lib/presence/rules/scope"
 import { Choice, Line, Send } from "./form-parts"
@@ -12,10 +14,11 @@ type Props = {
   days: readonly LeaveDay[]
   /** The choice asked for by a meeting's link. */
   chosen: string | undefined
+  rules: Pick<AttendanceSettings, "leaveDays" | "leaveReasons">
 }
 
 /** 请假: from one meeting, for half a day, a day, or from the whole event. */
-export function LeaveForm({ words: { t, locale }, link, version, zone, days, chosen }: Props) {
+export function LeaveForm({ words: { t, locale }, link, version, zone, days, chosen, rules }: Props) {
   return (
     <PostForm link={link} name="leave" failed={t("postFailed")} fields={{ version }}>
       <Choice name="scope" label={t("leave.scope")} value={chosen ?? ""}>
@@ -33,7 +36,19 @@ export function LeaveForm({ words: { t, locale }, link, version, zone, days, cho
         ))}
         <option value="event">{t("leave.event")}</option>
       </Choice>
-      <Line name="reason" label={t("receipt.reason")} value="" required max={500} />
+      {rules.leaveReasons.length === 0 ? (
+        <Line name="reason" label={t("receipt.reason")} value="" required max={500} />
+      ) : (
+        <Choice name="reason" label={t("receipt.reason")} value="">
+          <option value="" disabled>
+            {t("leave.choose")}
+          </option>
+          {optionsFor(rules.leaveReasons, (reason) => reason)}
+        </Choice>
+      )}
+      {rules.leaveDays > 0 ? (
+        <p className="mt-0 mb-2 text-[0.85em] text-ink-2">{t("leave.deadline", { days: rules.leaveDays })}</p>
+      ) : null}
       <Send>{t("receipt.send")}</Send>
     </PostForm>
   )

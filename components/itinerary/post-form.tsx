@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 
 /** The forms of a delegate's pages. */
-export type FormName = "acknowledge" | "answer" | "leave" | "withdraw-leave"
+export type FormName = "acknowledge" | "answer" | "leave" | "withdraw-leave" | "check-in"
 
 type Props = {
   link: string

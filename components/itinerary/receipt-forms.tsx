@@ -1,9 +1,8 @@
-import type { ReactNode } from "react"
+import type { ComponentProps, ReactNode } from "react"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import type { InboxItem } from "@/lib/notices/queries/inbox"
 import { isOpen, mayBeRepresented, type Standing } from "@/lib/presence/rules/answer"
-import type { LeaveDay } from "@/lib/presence/rules/scope"
 import { Fold, Line, Send } from "./form-parts"
 import { LeaveForm } from "./leave-form"
 import type { OwnWords } from "./own-words"
@@ -37,7 +36,7 @@ type Props = {
   item: InboxItem
   zone: string
   /** Only for the plan: leave can be asked for a part of it. */
-  parts?: { days: readonly LeaveDay[]; chosen: string | undefined }
+  parts?: Pick<ComponentProps<typeof LeaveForm>, "days" | "chosen" | "rules">
 }
 
 /** The forms for answering: plain forms that work without scripts, collapsed after an answer. */

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { WordsDialog } from "@/components/itinerary/words-dialog"
+import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { DecideAction, ListedRequest } from "./types"
@@ -33,6 +34,11 @@ export function RequestList({
             <span className="font-medium">{name}</span>
             <span className="text-[14px] text-ink-2">{groupName}</span>
             <span className="min-w-48 flex-1 break-words">{text}</span>
+            {request.marks.map((mark) => (
+              <Badge key={mark} tone="amber" mark>
+                {mark}
+              </Badge>
+            ))}
             {mayDecide && mine ? <span className="text-[14px] text-ink-2">{t("decideByOther")}</span> : null}
             {mayDecide && !mine ? (
               <span className="flex gap-2">

@@ -45,4 +45,11 @@ export type ListedReceipt = Pick<
 export type NamedGroup = { readonly id: string | null; readonly name: string }
 
 /** Something a person asks for, as a sentence. `mine`: the reader entered it, and somebody else has to decide. */
-export type ListedRequest = { id: string; name: string; groupName: string; text: string; mine: boolean }
+export type ListedRequest = {
+  id: string
+  name: string
+  groupName: string
+  text: string
+  marks: readonly string[]
+  mine: boolean
+}

@@ -32,6 +32,8 @@ export const EVENT_PAGES = {
   publish: { group: "announce", path: "/publish", office: true },
   notices: { group: "announce", path: "/notices", office: true, area: "notices" },
   print: { group: "announce", path: "/print", office: true },
+  attendance: { group: "session", path: "/attendance" },
+  absences: { group: "after", path: "/absences", runs: true },
   settings: { group: "rest", path: "/settings", runs: true },
 } as const satisfies Record<string, Page>
 export type EventPage = keyof typeof EVENT_PAGES

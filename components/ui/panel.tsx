@@ -75,7 +75,7 @@ export function Callout({
       role={tone === "seal" ? "alert" : "status"}
       className={classNames("flex flex-wrap items-start gap-3 rounded-lg border px-4 py-2.5", frame)}
     >
-      <div className="min-w-0 flex-1">
+      <div className="min-w-0 flex-1 basis-48">
         {title ? (
           <p className={classNames("m-0 font-semibold", head)}>
             <span aria-hidden="true" className="mr-1.5 text-[12px]">

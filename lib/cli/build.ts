@@ -39,7 +39,7 @@ export function isStale(): boolean {
 export function generate(): void {
   if (isBundle()) return
   const last = at("lib/generated/own-page.ts")
-  const sources = ["prisma/schema", "app", "components"].map((name) => newest(at(name)))
+  const sources = ["prisma/schema", "app", "components", "lib/attendance"].map((name) => newest(at(name)))
   if (existsSync(last) && statSync(last).mtimeMs >= Math.max(...sources)) return
   runNode([at("bin/generate.mjs")], "未能生成数据库客户端。", "Generating the database client failed.")
 }

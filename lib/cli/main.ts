@@ -123,6 +123,21 @@ const commands: readonly Command[] = [
     run: async (argv) => (await import("./rostrum")).run(argv),
   },
   {
+    name: "quorum",
+    summary: ["计算法定人数", "whether enough members are present"],
+    run: async (argv) => (await import("./quorum")).run(argv),
+  },
+  {
+    name: "absences",
+    summary: ["按缺席规则核查考勤表", "hold a list of attendance against absence rules"],
+    run: async (argv) => (await import("./absences")).run(argv),
+  },
+  {
+    name: "count",
+    summary: ["核对计票单并确定当选人", "check count sheets and find who is elected"],
+    run: async (argv) => (await import("./count")).run(argv),
+  },
+  {
     name: "bench",
     summary: ["测量速度", "measure speed"],
     run: async (argv) => (await import("./bench")).run("bench", argv),

@@ -2,9 +2,10 @@ import { z } from "zod"
 import type { Role } from "@/lib/kernel/actor"
 import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { knownZone } from "@/lib/kernel/zones"
+import { absenceSettings, attendanceSettings } from "./schema/attendance"
 
 /** The areas a clerk can be given. Organisers have all of them. */
-export const AREAS = ["people", "venues", "meetings", "seating", "notices", "tasks"] as const
+export const AREAS = ["people", "venues", "meetings", "seating", "notices", "tasks", "attendance"] as const
 export type Area = (typeof AREAS)[number]
 
 export const EVEN_RULES = ["E1", "E2", "centerFixed"] as const
@@ -61,6 +62,8 @@ export const eventSettings = z.object({
   leaveNeedsSecondPerson: z.boolean().default(true),
   /** An urgent change may be published first, with a reason, and checked by somebody else afterwards. */
   checkAfterwards: z.boolean().default(false),
+  attendance: attendanceSettings.prefault({}),
+  absences: absenceSettings.prefault({}),
   contactName: z.string().max(50).default(""),
   contactPhone: z.string().max(30).default(""),
 })

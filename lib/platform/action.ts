@@ -5,6 +5,7 @@ import { type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import type { NotSaved } from "@/lib/kernel/saving"
 import { Undone } from "./aside/undone"
 import { currentActor } from "./auth"
+import { clock } from "./clock"
 import { type BadInput, readInput } from "./input"
 import { log } from "./log"
 import { refuseTrouble } from "./trouble"
@@ -38,3 +39,17 @@ export function formAction<S extends z.ZodType, T, R extends Refusal>(
     }
   }
 }
+
+/** A formAction whose store takes the time as its third argument. */
+export const timedAction = <S extends z.ZodType, T, R extends Refusal>(
+  name: string,
+  schema: S,
+  store: (actor: UserActor, ask: z.output<S>, now: Date) => Promise<Outcome<T, R>>,
+  afterwards?: () => void,
+) =>
+  formAction(
+    name,
+    schema,
+    (actor, ask) => store(actor, ask, clock.now()),
+    () => afterwards?.(),
+  )

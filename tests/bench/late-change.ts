@@ -2,8 +2,6 @@ import { chmodSync, mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { eventFor } from "@/lib/events/queries/access"
-import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
-import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { workOut } from "@/lib/late-change/queries/work-out"
@@ -14,7 +12,8 @@ import { undoChange } from "@/lib/late-change/store/undo"
 import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
-import { confirmUrgent, publish } from "@/lib/publishing/store/publish"
+import { confirmUrgent } from "@/lib/publishing/store/publish"
+import { publishUnchecked } from "@/tests/support/large-event"
 import { largeEvent } from "../support/large-event"
 import { makeUser } from "../support/sample-event"
 import { endLater } from "./end-later"
@@ -45,14 +44,7 @@ async function stage(): Promise<Stage> {
   const checker = await makeUser("checker", "CHECKER")
   const { eventId } = await largeEvent(actor, { seated: 3 })
   await db().eventMember.create({ data: { eventId, userId: checker.id } })
-  const access = await eventFor(actor, eventId)
-  if (!access) throw new Error("no event")
-  const snapshot = planFormat.freeze(await draftPlan(db(), access.event))
-  const by = { authorId: actor.id, authorName: actor.name }
-  const { id } = await db().planVersion.create({
-    data: { eventId, status: "CHECKED", draftRevision: access.event.draftRevision, snapshot, ...by },
-  })
-  await db().$transaction((tx) => publish(tx, actor, access.event, id, NOW, null), { timeout: 120_000 })
+  await publishUnchecked(actor, eventId, NOW)
   return { actor, checker, eventId }
 }
 

@@ -1,7 +1,9 @@
 import type { Page } from "playwright-core"
+import QRCode from "qrcode"
 import { expect, inject, test } from "vitest"
 import { expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 import { oldBrowser } from "@/tests/support/old-browser"
+import { pairingCode, sampleOpening } from "./steps/check-in"
 import { sample } from "./steps/database"
 import { fitsWidth, passwordOf } from "./steps/sign-in"
 
@@ -226,4 +228,25 @@ test("a delegate's page is read", async () => {
   await page.goto(inject("demo").delegateLink ?? "")
   await shows(page, "大礼堂")
   await fitsWidth(page)
+})
+
+test("a door reads a photographed code, although it may not compile WebAssembly", async () => {
+  expectPageConsole(/401|wasm-unsafe-eval/)
+  const { name, code } = (await sampleOpening()).deputy(0)
+  const page = await openPage(SIZE)
+  await page.goto(`/check-in?lang=zh-CN#code=${await pairingCode("东门")}`)
+  await clickOn(page, "扫码")
+  await shows(page, "拍照识别")
+  await page.evaluate(
+    (bytes) => {
+      const chosen = new DataTransfer()
+      chosen.items.add(new File([new Uint8Array(bytes)], "code.png", { type: "image/png" }))
+      Object.assign(document.querySelector("[type=file]") as HTMLInputElement, { files: chosen.files }).dispatchEvent(
+        new Event("change", { bubbles: true }),
+      )
+    },
+    [...(await QRCode.toBuffer(code))],
+  )
+  await shows(page, name)
+  await page.waitForFunction(() => document.body.innerText.includes("在线 · 0 条待上传"))
 })

@@ -198,6 +198,8 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
   })
 
   it.each(forms)("form %s", async (form, fields) => {
-    expect(await postForm(form, tokenOfLink(LINK.id), fields)).toContain("said=")
+    // No door shows a code here.
+    const led = form === "check-in" ? "refused=door_code_wrong" : "said="
+    expect(await postForm(form, tokenOfLink(LINK.id), fields)).toContain(led)
   })
 })

@@ -163,7 +163,7 @@ describe("ids of any shape find nothing", () => {
     const own: Record<string, string> = name.includes("[link]") ? { link: tokenOfLink(LINK.id) } : {}
     for (const key of Object.keys(ROUTES[name]?.params ?? {}))
       for (const strange of STRANGE) {
-        const { status } = await ask(route, { params: { ...own, [key]: strange } })
+        const { status } = await ask(route, { params: { ...own, [key]: strange }, search: ROUTES[name]?.search })
         // A document nobody knows is a wrong question; reading a notice leads back to its page, which finds nothing.
         const fine = key === "kind" ? 400 : key === "recipientId" ? 303 : 404
         expect(status, `${key}: ${strange.slice(0, 20)}`).toBe(fine)

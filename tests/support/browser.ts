@@ -22,18 +22,21 @@ export const expectPageConsole = (pattern: RegExp): void => {
 /**
  * A browser for this test file, and the built product with a sample session of the file's own: call once at its top. A page
  * that complains on its console fails the test. `database` makes one that holds the sample; by default a clone.
+ * `clock`: the instant at which the server begins, in place of some weeks before the session.
  */
 export function useBrowser(
   launch: () => Promise<Browser> = requiredBrowser,
   database?: () => Promise<TestDatabase>,
+  clock?: string,
 ): void {
   let stopProduct: (() => Promise<void>) | undefined
   beforeAll(async () => {
     relaunch = launch
-    stopProduct = await startProduct(database)
+    stopProduct = await startProduct(database, clock)
     browser = await launch()
   })
-  afterEach(async () => {
+  afterEach(async ({ task }) => {
+    if (task.result?.state === "fail") await keepPictures(task.id)
     // An old one in a single process does not outlive its first context.
     if (relaunch !== requiredBrowser) await browser?.close()
     else for (const context of browser?.contexts() ?? []) await context.close()
@@ -46,6 +49,12 @@ export function useBrowser(
     await browser?.close()
     await stopProduct?.()
   })
+}
+
+/** What the open pages showed when a test failed. */
+async function keepPictures(test: string): Promise<void> {
+  for (const [at, page] of (browser?.contexts().flatMap((context) => context.pages()) ?? []).entries())
+    await page.screenshot({ path: `test-results/failed/${test}-${at}.png`, timeout: 5000 }).catch(() => {})
 }
 
 /** A page in a context of its own (no cookies), addresses relative to the running server; 1440×900, Chinese by default. */
@@ -116,5 +125,5 @@ export async function axe(page: Page, options: { exclude?: string[] } = {}): Pro
     ({ id, impact, help, nodes }) =>
       `${id} (${impact}): ${help}\n${nodes.map((node) => `  ${node.target.join(" ")}\n    ${node.failureSummary ?? ""}`).join("\n")}`,
   )
-  expect(words, `axe on ${page.url()}`).toEqual([])
+  expect.soft(words, `axe on ${page.url()}`).toEqual([])
 }

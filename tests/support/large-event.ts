@@ -1,5 +1,9 @@
+import { eventFor } from "@/lib/events/queries/access"
+import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
+import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { publish } from "@/lib/publishing/store/publish"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import type { HallDescription } from "@/lib/venues/schema"
 import { inventedName } from "./roster-file"
@@ -181,4 +185,16 @@ async function makeRooms(tag: string, people: number, delegations: number): Prom
     ],
   })
   await db().hall.create({ data: { roomId: `${tag}great-hall`, name: hall.name, description: hall } })
+}
+
+/** Publishes the draft as it is, whatever the checks say of it. */
+export async function publishUnchecked(actor: UserActor, eventId: string, now: Date): Promise<void> {
+  const access = await eventFor(actor, eventId)
+  if (!access) throw new Error("no event")
+  const snapshot = planFormat.freeze(await draftPlan(db(), access.event))
+  const by = { authorId: actor.id, authorName: actor.name }
+  const { id } = await db().planVersion.create({
+    data: { eventId, status: "CHECKED", draftRevision: access.event.draftRevision, snapshot, ...by },
+  })
+  await db().$transaction((tx) => publish(tx, actor, access.event, id, now, null), { timeout: 120_000 })
 }

@@ -41,11 +41,14 @@ export async function serveToo(): Promise<{ child: ChildProcess; baseUrl: string
 }
 
 /** Starts the web server on a copy of the sample; returns what stops it and drops the copy. */
-export async function startProduct(make: () => Promise<TestDatabase> = makeDatabase): Promise<() => Promise<void>> {
+export async function startProduct(
+  make: () => Promise<TestDatabase> = makeDatabase,
+  clock = inject("sampleSettings").HUIWU_CLOCK,
+): Promise<() => Promise<void>> {
   const database = await make()
   const port = await freePort()
   const baseUrl = `http://localhost:${port}`
-  Object.assign(process.env, inject("sampleSettings"), { HUIWU_URL: baseUrl })
+  Object.assign(process.env, inject("sampleSettings"), { HUIWU_URL: baseUrl, HUIWU_CLOCK: clock })
   const output = openLog()
   const child = serve({ mode: "start", port, host: undefined, data: "", databaseUrl: database.programUrl, output })
   closeSync(output)

@@ -34,7 +34,7 @@ export function Answering({ words, link, part, days, receipt, now, chosen }: Pro
   }))
   const choices = leaveChoices(held, zone, now)
   const known = choices.some((day) => day.choices.some(({ value }) => value === chosen)) ? chosen : undefined
-  const parts = { days: choices, chosen: known }
+  const parts = { days: choices, chosen: known, rules: part.event.settings.attendance }
   const version = part.version?.number ?? 0
   if (receipt)
     return <ReceiptForms {...{ words, link, version, zone, parts }} category={part.category} item={receipt} />

@@ -74,6 +74,14 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
           zone={zone}
         />
       ) : null}
+      {version ? (
+        <a
+          href={`/p/${link}/check-in`}
+          className="no-print mx-3 mt-3 flex min-h-11 items-center justify-center rounded-lg border border-line bg-white font-semibold text-ink no-underline"
+        >
+          {t("checkIn.open")}
+        </a>
+      ) : null}
       {version === null ? <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState> : null}
       {version && days.length === 0 ? <EmptyState title={t("nothing")}>{t("nothingBody")}</EmptyState> : null}
       {days.length > 0 && !current ? <EmptyState title={t("over")} /> : null}

@@ -43,3 +43,18 @@ export function startPolling(
     forget()
   }
 }
+
+/** Runs `round` on each call, one at a time. Calls that come while one is waiting share it. */
+export function inRounds(round: () => Promise<void>): () => Promise<void> {
+  let running = Promise.resolve()
+  let waiting = false
+  const begin = () => {
+    waiting = false
+    return round()
+  }
+  return () => {
+    if (!waiting) running = running.then(begin, begin)
+    waiting = true
+    return running
+  }
+}

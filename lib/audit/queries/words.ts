@@ -10,6 +10,9 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   answer: ["notices.answers"],
   areas: ["events.area"],
   category: ["people.category"],
+  cause: ["attendance.cause"],
+  outcome: ["absences.outcome"],
+  standing: ["absences.standing"],
   diet: ["people.diet"],
   evenRule: ["events.customs.evenRule"],
   format: ["documents.format"],
@@ -31,6 +34,7 @@ const KEYED: Readonly<Record<string, { name: string; value: string }>> = {
   severities: { name: "findings.titles", value: "rules.severity" },
   kindNames: { name: "meetings.kinds", value: "" },
   settings: { name: "seating.fields", value: "seating.fields" },
+  localQuorum: { name: "attendance.body", value: "attendance.share" },
   ownDays: { name: "", value: "audit.ownDays" },
 }
 

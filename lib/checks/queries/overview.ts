@@ -1,4 +1,6 @@
-import { majorityOf, quorumOf } from "@/lib/attendance/rules"
+import { mandatesOf } from "@/lib/attendance/queries/roll"
+import { deputiesInOffice, outOfOffice } from "@/lib/attendance/rules/mandates"
+import { majorityOf, quorumOf } from "@/lib/attendance/rules/quorum"
 import { mayEditArea, mayReadFindings, mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import { eventStage } from "@/lib/events/queries/stage"
@@ -63,7 +65,11 @@ export async function overviewFor(
   const byCategory = Object.fromEntries(counts.map((row) => [row.category, row._count])) as Partial<
     Record<Category, number>
   >
-  const deputies = event.settings.deputiesInOffice ?? byCategory.DEPUTY ?? 0
+  const deputies = deputiesInOffice(
+    event.settings.deputiesInOffice,
+    byCategory.DEPUTY ?? 0,
+    outOfOffice(await mandatesOf(eventId), now),
+  )
   const published = versions
     .filter((version) => version.status === "PUBLISHED")
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))[0]
@@ -100,7 +106,7 @@ export async function overviewFor(
     ),
     waived: reads ? stream.findings.length - open.length : 0,
     byCategory,
-    quorum: quorumOf(deputies),
+    quorum: quorumOf(deputies, event.settings.attendance),
     majority: majorityOf(deputies),
     receipts,
     /** The delegations with most missing answers. */

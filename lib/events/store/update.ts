@@ -1,10 +1,10 @@
 import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
+import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type DaysRefusal, decideDays } from "../rules/days"
 import { mealWords } from "../rules/meal-words"
-import type { EventDetails, EventRules, EventSettings } from "../schema"
+import type { EventDetails, EventHead, EventRules, EventSettings } from "../schema"
 import { type DraftRefusal, openDraft } from "./draft"
 
 export type UpdateEventRefusal = DraftRefusal | DaysRefusal | { readonly code: "zone_held_by_meetings" }
@@ -41,7 +41,7 @@ export async function updateEvent(
 
 /**
  * Changes the settings of an event (even numbers on the rostrum, stroke order, …). They affect seating and printing, so
- * this is a change of the draft. Strokes, spellings and severities have their own pages and stay as they are.
+ * this is a change of the draft. Strokes, spellings, severities and attendance have their own pages and stay as they are.
  */
 export function updateSettings(
   actor: Actor,
@@ -52,8 +52,8 @@ export function updateSettings(
     const draft = await openDraft(tx, actor, eventId, "run")
     if (!draft.ok) return draft
     const { title, settings: before } = draft.value.event
-    const { strokeOverrides, sortAs, severities, termChanges, meals } = before
-    const after = { ...settings, strokeOverrides, sortAs, severities, termChanges, meals }
+    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences } = before
+    const after = { ...settings, strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences }
     await tx.event.update({ where: { id: eventId }, data: { settings: after } })
     const subject = { kind: "event", id: eventId, title }
     await writeAudit(tx, actor, { eventId, action: "event.settings", subject, before, after })
@@ -85,5 +85,23 @@ export function updateRules(
       after: told(rules),
     })
     return accept({ eventId })
+  })
+}
+
+/** Replaces a group of settings that has a page of its own, in the caller's transaction. Callers have locked the event. */
+export async function writeSettingsPart<Part extends "attendance" | "absences">(
+  tx: Tx,
+  actor: Actor,
+  { id, title, settings }: EventHead,
+  part: Part,
+  after: EventSettings[Part],
+): Promise<void> {
+  await tx.event.update({ where: { id }, data: { settings: { ...settings, [part]: after } } })
+  await writeAudit(tx, actor, {
+    eventId: id,
+    action: "event.settings",
+    subject: { kind: "event", id, title },
+    before: settings[part],
+    after,
   })
 }

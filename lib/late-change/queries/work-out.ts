@@ -1,4 +1,7 @@
 import { createHash } from "node:crypto"
+import { mandatesOf } from "@/lib/attendance/queries/roll"
+import { deputiesInOffice, outOfOffice } from "@/lib/attendance/rules/mandates"
+import { quorumOf } from "@/lib/attendance/rules/quorum"
 import type { EventHead } from "@/lib/events/schema"
 import { type KnownPlan, readPlan } from "@/lib/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
@@ -118,7 +121,12 @@ async function ofPerson(
       : await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
   const away = happened.what === "leave" || happened.what === "substitute"
   const instead = away ? insteadLines(subject, meetings, later.roster, after.presence, ask.instead) : []
-  const inOffice = event.settings.deputiesInOffice ?? participants.filter((one) => one.category === "DEPUTY").length
+  const deputies = participants.filter((one) => one.category === "DEPUTY").length
+  const inOffice = deputiesInOffice(
+    event.settings.deputiesInOffice,
+    deputies,
+    outOfOffice(await mandatesOf(event.id, tx), now),
+  )
   const tasks = away
     ? await tx.task.findMany({
         where: { eventId: event.id, ownerId: subject.id, status: { not: "DONE" } },
@@ -131,7 +139,7 @@ async function ofPerson(
       seats,
       instead,
       tasks,
-      quorum: away ? quorumLines(meetings, inOffice, before, later) : [],
+      quorum: away ? quorumLines(meetings, quorumOf(inOffice, event.settings.attendance), before, later) : [],
     },
     subject: { id: subject.id, name: subject.name, group: subject.groupName },
     told: toldOf(seats, instead, subject.id),

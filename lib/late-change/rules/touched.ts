@@ -1,8 +1,8 @@
-import { quorumOf } from "@/lib/attendance/rules"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { resolveScope } from "@/lib/meetings/rules/resolve"
 import type { RosterIndex } from "@/lib/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/meetings/schema"
+import { isPlenary } from "@/lib/meetings/schema/kinds"
 import type { Participant } from "@/lib/people/schema"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/presence/rules/meeting-lists"
@@ -79,10 +79,10 @@ export function namedRole({ id, name }: Named, { scopes, agenda }: MeetingPlan):
 
 const nameOf = ({ id, name }: Participant): Named => ({ id, name })
 
-/** Expected deputies before and after, for meetings with a quorum. */
+/** Expected deputies before and after, for plenary meetings, which need `needed` of them. */
 export function quorumLines(
   meetings: readonly MeetingPlan[],
-  inOffice: number,
+  needed: number,
   before: { roster: RosterIndex; presence: Presence },
   after: { roster: RosterIndex; presence: Presence },
 ): QuorumLine[] {
@@ -91,8 +91,7 @@ export function quorumLines(
       (id) => roster.people[roster.numberOf.get(id) ?? -1]?.category === "DEPUTY",
     ).length
   return meetings.flatMap((meeting) => {
-    const needed = quorumOf(inOffice, meeting.kind)
-    if (needed === 0) return []
+    if (needed === 0 || !isPlenary(meeting)) return []
     return { ...touchedOf(meeting), before: count(meeting, before), after: count(meeting, after), needed }
   })
 }

@@ -17,8 +17,8 @@ type KindRules = {
    * discusses what the last plenary heard and the next one decides.
    */
   readonly order: "opens" | "line" | "debates" | "free"
-  /** The share of deputies who must be present (地方组织法 2022 art. 14). */
-  readonly quorum: "twoThirds" | "none"
+  /** Whose quorum it needs (lib/attendance/rules/quorum.ts). event: that of the body whose event it is. */
+  readonly quorum: "event" | "committee" | "presidium" | "none"
 }
 
 const ORDINARY: Omit<KindRules, "words"> = {
@@ -39,7 +39,7 @@ const KINDS = {
     plenary: true,
     rostrum: "empty",
     order: "opens",
-    quorum: "twoThirds",
+    quorum: "event",
   },
   PLENARY: {
     ...ORDINARY,
@@ -47,18 +47,24 @@ const KINDS = {
     plenary: true,
     rostrum: "executive",
     order: "line",
-    quorum: "twoThirds",
+    quorum: "event",
   },
   PRESIDIUM: {
     ...ORDINARY,
     words: ["主席团会议", "主席团会", "Presidium", "Presidium meeting"],
     rostrum: "presidium",
+    quorum: "presidium",
     order: "line",
   },
   DELEGATION: {
     ...ORDINARY,
     words: ["代表团会议", "代表团全体会议", "分团会议", "Delegation meeting"],
     order: "debates",
+  },
+  STANDING_COMMITTEE: {
+    ...ORDINARY,
+    words: ["常委会会议", "常务委员会会议", "Standing committee meeting"],
+    quorum: "committee",
   },
   COMMITTEE: { ...ORDINARY, words: ["专门会议", "专门委员会会议", "Committee", "Committee meeting"] },
   MEAL: { ...ORDINARY, words: ["用餐", "就餐", "Meal"], meal: "isMeal" },

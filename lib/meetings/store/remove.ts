@@ -27,6 +27,8 @@ export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome
     if (!opened.ok) return opened
     const found = await expectCurrent(opened.value, ask.meetingId, null)
     if (!found.ok) return found
+    if ((await tx.register.count({ where: { meetingId: ask.meetingId } })) > 0)
+      return refuse({ code: "meeting_has_register" })
     const { children, seats, tasks, notices } = await meetingDependents(ask.meetingId, tx)
     if (!ask.confirmed && children + seats + tasks + notices > 0)
       return refuse({ code: "meeting_has_more", children, seats, tasks, notices })

@@ -11,11 +11,12 @@ const withoutRemark = (query: string): string => query.replace(/(?!^)[（(][^（
  * start of the initials or the full spelling (oyzy, ouyangzhi). Accents, width, dots and apostrophes do not matter. An
  * empty query matches everybody. Does not need the dictionary.
  */
-export function matchesKey(searchKey: string, query: string): boolean {
+export const matchesKey = (searchKey: string, query: string): boolean => keyMatcher(query)(searchKey)
+
+/** The same for many keys: the query is read once. */
+export function keyMatcher(query: string): (searchKey: string) => boolean {
   const asked = withoutRemark(query)
   const wanted = folded(asked)
-  const spelled = asPinyin(asked)
-  if (wanted === "") return true
-  const [name = "", ...spellings] = searchKey.split("\n")
-  return name.includes(wanted) || spellings.some((spelling) => spelling.startsWith(spelled))
+  const spelled = `\n${asPinyin(asked)}`
+  return (searchKey) => searchKey.includes(spelled) || (searchKey.split("\n", 1)[0] ?? "").includes(wanted)
 }

@@ -7,6 +7,7 @@ import type { ValueRefusal } from "@/lib/people/rules/clean"
 import { putSubstitute, removeSubstitute } from "@/lib/people/store/substitute"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayDecidePresence } from "@/lib/presence/policy"
+import { leaveMarks } from "@/lib/presence/queries/leave-rules"
 import { isAway, standingOf } from "@/lib/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/presence/rules/scope"
 import type { DecisionFields } from "@/lib/presence/schema"
@@ -19,6 +20,7 @@ export type DecideRefusal =
   | { readonly code: "not_allowed" }
   | { readonly code: "entered_by_yourself" }
   | { readonly code: "refusal_needs_reason" }
+  | { readonly code: "leave_needs_approver"; readonly name: string }
   | ValueRefusal
 
 const requestRow = (tx: Tx, id: string) =>
@@ -35,7 +37,7 @@ type Request = NonNullable<Awaited<ReturnType<typeof requestRow>>>
  * Approves or refuses leave or a substitute, for the event or a part of it. A refusal needs a reason. An approved
  * substitute is put on the event's list. The person sees the decision on their page at once and gets a mail, if they have
  * an address (handbook §3.8). A decision can be changed. Unless the event allows it, nobody decides on what they entered
- * for somebody else.
+ * for somebody else. Long leave is approved by the user whom the event names for it.
  */
 export const decidePresence = (
   actor: Actor,
@@ -56,6 +58,10 @@ export const decidePresence = (
     if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor))
       return refuse({ code: "entered_by_yourself" })
     if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
+    const approver = (await leaveMarks(event, tx)).get(row.id)?.approver
+    // What the approver entered for somebody needs a second person all the same.
+    if (decision === "APPROVED" && approver && approver.id !== actorId(actor) && approver.id !== row.saidById)
+      return refuse({ code: "leave_needs_approver", name: approver.name })
     if (row.decision === decision && row.decisionNote === note) return accept({ eventId: event.id })
     const substitute = await substituteAfter(tx, actor, row, decision)
     if (!substitute.ok) return substitute

@@ -16,6 +16,7 @@ import { tellOtherEvents } from "./shared-details"
 
 export type EditRefusal =
   | DraftRefusal
+  | { readonly code: "person_in_register" }
   | ValueRefusal
   | { readonly code: "no_such_person" }
   | { readonly code: "no_such_group" }

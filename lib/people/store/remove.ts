@@ -20,14 +20,14 @@ export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boole
   const none = { none: {} }
   const tasks = { ownedTasks: none, helpedTasks: none }
   const said = { receipts: none, presence: none, links: none, substitutes: none, represents: none, standsForId: null }
-  const where = { id: { in: [...ids] }, seats: none, scopes: none, ...tasks, ...said }
+  const where = { id: { in: [...ids] }, seats: none, scopes: none, card: null, mandateChanges: none, ...tasks, ...said }
   return (await tx.participation.count({ where })) === new Set(ids).size
 }
 
 /**
  * Removes people from the event. Deletes their seats, places in scopes, receipts and links; their tasks lose their
  * owner. A person without another event, account, booking or appointment is deleted completely. Refusals:
- * no_such_event, not_allowed, no_such_person.
+ * no_such_event, not_allowed, no_such_person, person_in_register.
  */
 export const deleteParticipants = (actor: Actor, ask: { eventId: string; ids: string[] }) =>
   inTransaction((tx) => removeParticipants(tx, actor, ask), { timeoutMs: 60_000 })
@@ -43,6 +43,8 @@ export async function removeParticipants(
   if (!opened.ok) return opened
   const people = await groupedPeople(ask.eventId, tx, ask.ids)
   if (people.length === 0 || people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
+  if ((await tx.register.count({ where: { eventId: ask.eventId, memberIds: { hasSome: [...ask.ids] } } })) > 0)
+    return refuse({ code: "person_in_register" })
   const whole = await haveNothing(tx, ask.ids)
   await tx.participation.deleteMany({ where: { id: { in: people.map(({ id }) => id) } } })
   const personIds = people.map(({ personId }) => personId)
@@ -52,6 +54,7 @@ export async function removeParticipants(
       participations: { none: {} },
       users: { none: {} },
       bookings: { none: {} },
+      attendance: { none: {} },
     },
   })
   const records = people.map((person): AuditRecord => {

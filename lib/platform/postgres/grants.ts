@@ -5,7 +5,7 @@ const PROGRAM_ROLE = "huiwu_app"
 /** Advisory lock: two processes that start at once set the rights one after the other. */
 const GRANTS = 4_811_004
 /** Tables to which the program may add rows, and never change or delete any. */
-const APPEND_ONLY = ["AuditEntry", "AuditSeal"]
+const APPEND_ONLY = ["AuditEntry", "AuditSeal", "RegisterEntry", "HeadCount"]
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 const userOf = (url: string): string => decodeURIComponent(new URL(url).username)
@@ -44,6 +44,9 @@ export async function grantToProgram(ownerUrl: string, programUrl: string): Prom
       REVOKE ALL ON ALL TABLES IN SCHEMA public FROM ${role};
       GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO ${role};
       REVOKE UPDATE, DELETE ON ${kept} FROM ${role};
+      -- A note may name somebody who is erased.
+      GRANT UPDATE (note) ON "RegisterEntry" TO ${role};
+      REVOKE DELETE ON "Register" FROM ${role};
       REVOKE INSERT, UPDATE, DELETE ON _prisma_migrations FROM ${role};
       GRANT USAGE, SELECT ON ALL SEQUENCES IN SCHEMA public TO ${role};
       GRANT EXECUTE ON FUNCTION audit_forget(timestamptz), audit_erase(bigint[], bytea[], text) TO ${role};

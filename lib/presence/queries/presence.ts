@@ -6,7 +6,7 @@ import { scopeOf } from "../rules/scope"
 const saidOf = (row: Row): Said => {
   const { participationId, answer, decision, saidAt, reason, substituteName, substitutePost, substituteId } = row
   const about = { participationId, scope: scopeOf(row), answer, decision, saidAt, reason }
-  return { ...about, substituteName, substitutePost, substituteId }
+  return { ...about, substituteName, substitutePost, substituteId, decidedBy: row.decidedByName }
 }
 
 /**
@@ -38,4 +38,13 @@ export async function presenceOfPeople(
   for (const { participationId, decidedAt, endedAt } of rows)
     if (decidedAt) turns.set(participationId, (turns.get(participationId) ?? 0) + (endedAt ? 2 : 1))
   return (participationId) => ({ presence, turns: turns.get(participationId) ?? 0 })
+}
+
+/** Like `presenceOf`, but also of those who only said that they come. */
+export async function answersIn(eventId: string, tx: Tx = db()): Promise<Presence> {
+  const rows = await tx.presence.findMany({
+    where: { participation: { eventId }, endedAt: null, noticeId: null },
+    orderBy: [{ saidAt: "asc" }, { id: "asc" }],
+  })
+  return presenceIndex(rows.map(saidOf))
 }

@@ -8,6 +8,7 @@ export type Said = {
   readonly scope: PresenceScope
   readonly answer: GivenAnswer
   readonly decision: DecisionState
+  readonly decidedBy?: string | null
   readonly saidAt: Date
   readonly reason: string
   readonly substituteName: string

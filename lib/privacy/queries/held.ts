@@ -36,7 +36,13 @@ export async function heldAbout(
   const copies = (await handOutsAbout(ids)).map(
     (copy): HeldLine => [words.t("sections.copies"), stamp(copy.at), `${copy.who} ${copyText(copy)}`],
   )
-  const parts = [detailsOf(person, words), scheduleOf(ids, words), answersOf(ids, words), othersOf(person, words)]
+  const parts = [
+    detailsOf(person, words),
+    scheduleOf(ids, words),
+    answersOf(ids, words),
+    othersOf(person, words),
+    attendanceHeld(person, words),
+  ]
   return [...(await Promise.all(parts)).flat(), ...copies]
 }
 
@@ -141,5 +147,35 @@ async function othersOf({ personId, participations }: WholePerson, { t }: Words)
       const opened = lastOpenedAt ? t("values.opened", { time: stamp(lastOpenedAt) }) : t("values.neverOpened")
       return [t("sections.links"), stamp(createdAt), revokedAt ? `${opened}，${t("values.revoked")}` : opened]
     }),
+  ]
+}
+
+/** Entries of registers, attendance entered by hand, changes of mandate, and what was decided about absences. */
+async function attendanceHeld({ personId, participations }: WholePerson, { t, locale }: Words): Promise<HeldLine[]> {
+  const where = { participationId: { in: participations.map(({ id }) => id) } }
+  const [entries, mandates, entered, decisions] = await Promise.all([
+    db().registerEntry.findMany({ where, orderBy: { at: "asc" } }),
+    db().mandateChange.findMany({ where }),
+    db().enteredAttendance.findMany({ where: { personId }, orderBy: { date: "asc" } }),
+    db().absenceDecision.findMany({ where: { personId }, orderBy: { at: "asc" } }),
+  ])
+  const word = (namespace: "attendance" | "absences", key: string): string =>
+    messageOfData(wordsFor(locale, namespace), key)
+  const line = (when: string, ...told: string[]): HeldLine => [
+    t("sections.attendance"),
+    when,
+    told.filter(Boolean).join(" · "),
+  ]
+  return [
+    ...entries.map(({ at, kind, way, door }) =>
+      line(stamp(at), word("attendance", `entry.${kind}`), word("attendance", `way.${way}`), door),
+    ),
+    ...mandates.map(({ at, cause, basis }) => line(stamp(at), word("attendance", `cause.${cause}`), basis)),
+    ...entered.map(({ date, meeting, standing, reason }) =>
+      line(date, meeting, word("absences", `standing.${standing}`), reason),
+    ),
+    ...decisions.map(({ decidedOn, outcome, statement }) =>
+      line(decidedOn, word("absences", `outcome.${outcome}`), statement),
+    ),
   ]
 }

@@ -31,10 +31,25 @@ const TEXTS = [
   { table: "LateChange", columns: ["subjectName"], of: inEvents },
   { table: "Itinerary", columns: ["entries", "changes"], of: ofVersions },
   { table: "Task", columns: ["title", "standard", "result"], of: inEvents },
+  { table: "RegisterEntry", columns: ["note"], of: ofMeetings },
+  { table: "Register", columns: ["title"], of: inEvents },
+  { table: "MandateChange", columns: ["basis"], of: ofPeople },
+  {
+    table: "Vote",
+    columns: ["title", "annulledFor"],
+    of: Prisma.sql`"headCountId" IN (SELECT id FROM "HeadCount" WHERE ${inEvents})`,
+  },
+  { table: "Election", columns: ["title", "setup", "annulledFor"], of: inEvents },
+  {
+    table: "CountSheet",
+    columns: ["figures"],
+    of: Prisma.sql`"electionId" IN (SELECT id FROM "Election" WHERE ${inEvents})`,
+  },
+  { table: "AbsenceDecision", columns: ["statement", "deciders"], of: Prisma.sql`true` },
   { table: "Waiver", columns: ["reason"], of: inEvents },
 ] as const
 
-const JSON_COLUMNS = new Set(["changes", "entries"])
+const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures"])
 const name = (text: string): Prisma.Sql => Prisma.raw(`"${text}"`)
 
 /** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. */

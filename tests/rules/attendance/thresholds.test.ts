@@ -1,5 +1,6 @@
 import { expect, it } from "vitest"
-import { majorityOf, quorumOf } from "@/lib/attendance/rules"
+import { majorityOf, quorumOf } from "@/lib/attendance/rules/quorum"
+import { attendanceSettings } from "@/lib/events/schema/attendance"
 
 // Worked values of the handbook and of published session reports.
 it.each([
@@ -10,5 +11,5 @@ it.each([
   [3, 2, 2],
   [1, 1, 1],
 ])("%i in office: quorum %i, majority %i", (inOffice, quorum, majority) => {
-  expect([quorumOf(inOffice), majorityOf(inOffice)]).toEqual([quorum, majority])
+  expect([quorumOf(inOffice, attendanceSettings.parse({})), majorityOf(inOffice)]).toEqual([quorum, majority])
 })

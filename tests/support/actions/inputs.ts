@@ -1,4 +1,5 @@
 import { accountInputs } from "./inputs-accounts"
+import { dayInputs } from "./inputs-day"
 import { meetingInputs } from "./inputs-meetings"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
@@ -30,4 +31,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...seatingInputs,
   ...roomInputs,
   ...otherInputs,
+  ...dayInputs,
 }

@@ -36,10 +36,12 @@ export const FLOORS: readonly (readonly string[])[] = [
   // Rooms of the ordinary week; whoever is concerned is told through the outbox of the notices.
   ["bookings"],
   ["tasks"],
-  ["attendance"],
   ["transport", "lodging", "materials"],
   ["itineraries"],
   ["documents"],
+  // The day itself goes by the published version.
+  ["attendance"],
+  ["votes", "absences"],
   ["checks"],
   // A plan is proposed only when no check blocks it any more.
   ["publishing"],

@@ -1,5 +1,7 @@
 import type { FormName } from "@/components/itinerary/post-form"
 import { acknowledgeVersion, type LinkedDelegate } from "@/lib/accounts/store/delegates"
+import { selfCheckInAsk } from "@/lib/attendance/schema/asks"
+import { checkInSelf } from "@/lib/attendance/store/self"
 import { accept } from "@/lib/kernel/outcome"
 import { answerNotice } from "@/lib/notices/store/answer"
 import { markPublishedRead } from "@/lib/notices/store/read"
@@ -36,7 +38,15 @@ const withdraw = delegateForm("delegate.withdraw_leave", withdrawLeaveAsk, async
   return outcome.ok ? accept("leaveWithdrawn") : outcome
 })
 
-const forms = { acknowledge, answer, leave, "withdraw-leave": withdraw } satisfies Record<FormName, typeof acknowledge>
+const checkIn = delegateForm("delegate.check_in", selfCheckInAsk, async (delegate, { code }) => {
+  const outcome = await checkInSelf(delegate, code, clock.now())
+  return outcome.ok ? accept("checkedIn") : outcome
+})
+
+const forms = { "check-in": checkIn, acknowledge, answer, leave, "withdraw-leave": withdraw } satisfies Record<
+  FormName,
+  typeof acknowledge
+>
 
 /** What takes each form, by its name in the address. */
 export const FORMS: ReadonlyMap<string, typeof acknowledge> = new Map(Object.entries(forms))

@@ -5,6 +5,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import type { ReceiptRow } from "@/lib/notices/queries/receipts"
 import { leaveWords } from "@/lib/notices/rules/leave-words"
 import type { AskedBy } from "@/lib/presence/queries/asked"
+import type { LeaveMarks } from "@/lib/presence/queries/leave-rules"
 import { partOf } from "@/lib/presence/rules/scope"
 
 type Words = { t: Translator<"notices">; zone: string; locale: Locale }
@@ -56,12 +57,30 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
 }
 
 /** What waits for a decision. `ownId`: a user who may not decide on what they entered themselves. */
-export const requestsIn = (asked: readonly AskedBy[], ownId: string | null, words: Words): ListedRequest[] =>
+export const requestsIn = (
+  asked: readonly AskedBy[],
+  ownId: string | null,
+  marks: ReadonlyMap<string, LeaveMarks>,
+  words: Words,
+): ListedRequest[] =>
   asked
     .filter(({ decision }) => decision === "PENDING")
     .map((one) => {
       const { id, name, groupName, saidById } = one
-      return { id, name, groupName, text: requestText(one, words), mine: saidById === ownId }
+      const { late, unlisted, approver } = marks.get(id) ?? {}
+      const notes = [
+        late && words.t("leaveLate"),
+        unlisted && words.t("leaveUnlisted"),
+        approver && words.t("leaveApprover", { name: approver.name }),
+      ]
+      return {
+        id,
+        name,
+        groupName,
+        marks: notes.flatMap((note) => note || []),
+        text: requestText(one, words),
+        mine: saidById === ownId,
+      }
     })
 
 /** "请假（1月13日 周三下午）：出差" */

@@ -24,6 +24,7 @@ import { knownSearchKey } from "@/lib/people/queries/search-keys"
 import { requireActor } from "@/lib/platform/auth"
 import { mailIsSetUp } from "@/lib/platform/mail"
 import { askedIn } from "@/lib/presence/queries/asked"
+import { leaveMarks } from "@/lib/presence/queries/leave-rules"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
 
@@ -57,7 +58,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const page = receiptPage(receipts, view, knownSearchKey)
   const list = { ...page, rows: page.rows.map((row) => listed(row, asked, words)) }
   const ownId = access.event.settings.leaveNeedsSecondPerson ? actor.id : null
-  const requests = requestsIn(asked, ownId, words)
+  const requests = requestsIn(asked, ownId, await leaveMarks(access.event), words)
   const phones = maySeePersonalData(actor, access.membership)
   const base = `/events/${eventId}/notices`
   const exportPath = `${base}/phone-list${noticeId ? `?notice=${noticeId}` : ""}`

@@ -1,6 +1,8 @@
 import type { MessageKey } from "next-intl"
+import type { z } from "zod"
 import { disposition } from "@/lib/documents/rules/file-name"
 import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
+import type { PrintMoment } from "@/lib/documents/store/report"
 import type { UserActor } from "@/lib/kernel/actor"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
 import type { Locale } from "@/lib/kernel/locale"
@@ -9,6 +11,7 @@ import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
 
 type Print = (actor: UserActor, when: { now: Date; locale: Locale }) => Promise<Outcome<PrintedFile, PrintRefusal>>
 
@@ -40,3 +43,13 @@ export async function answerWith(request: Request, print: Print | null): Promise
     },
   })
 }
+
+/** A route handler for papers of an event. `schema` reads the parameters of the address, with `eventId` among them. */
+export const paperRoute = <Ask>(
+  schema: z.ZodType<Ask>,
+  print: (actor: UserActor, ask: Ask, when: PrintMoment) => ReturnType<Print>,
+) =>
+  route({ writes: true }, async (request: Request, { params }: { params: Promise<{ eventId: string }> }) => {
+    const ask = schema.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), ...(await params) })
+    return answerWith(request, ask.success ? (actor, when) => print(actor, ask.data, when) : null)
+  })

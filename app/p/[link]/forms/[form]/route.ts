@@ -20,7 +20,7 @@ export const POST = route(
     const delegate = take && (await delegateByToken(link))
     if (!take || !delegate) return gonePage()
     const outcome = await take(delegate, Object.fromEntries(new URLSearchParams(await request.text())))
-    const location = `/p/${link}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
+    const location = `/p/${link}${form === "check-in" ? "/check-in" : ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
     if (request.headers.get("accept") !== "application/json")
       return new Response(null, { status: 303, headers: { location } })
     const { refusals } = await ownWords()

@@ -1,0 +1,27 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { QuorumBoard } from "@/components/attendance/quorum-board"
+import { mayKeepRegister } from "@/lib/attendance/policy"
+import { rollFor } from "@/lib/attendance/queries/book"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { countHeadsAction } from "../../../events/[eventId]/attendance/actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("attendance"))("tabs.board") }
+}
+
+/** The board stands without the office's frame: it is shown on a wall. */
+export default async function BoardPage({ params }: { params: Promise<MeetingInEvent> }) {
+  const actor = await requireActor()
+  const ask = await params
+  const found = (await rollFor(actor, ask, clock.now())) ?? notFound()
+  return (
+    <QuorumBoard
+      {...ask}
+      title={found.roll.title}
+      countHeads={mayKeepRegister(actor, found.membership) ? countHeadsAction : null}
+    />
+  )
+}

@@ -1,0 +1,138 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { paperAddress } from "@/components/documents/paper-address"
+import { ReportPanel } from "@/components/documents/report-panel"
+import { FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { absencesFor } from "@/lib/absences/queries/desk"
+import { absenceRuleText, recordTable } from "@/lib/absences/rules/words"
+import { DECISION_OUTCOMES } from "@/lib/absences/schema/asks"
+import { listed } from "@/lib/kernel/listed"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { decideAbsenceAction, removeRecordAction } from "../actions"
+import { EnterRecords } from "../forms"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("absences"))("records") }
+}
+
+export default async function PersonAbsencesPage({
+  params,
+}: {
+  params: Promise<{ eventId: string; participationId: string }>
+}) {
+  const actor = await requireActor()
+  const { eventId, participationId } = await params
+  const desk = (await absencesFor(actor, eventId, clock.now(), participationId)) ?? notFound()
+  const locale = await currentLocale()
+  const t = wordsFor(locale, "absences")
+  const [person] = desk.people
+  const records = desk.records.toReversed()
+  const statement = desk.proposals.length > 0 && (
+    <FileLink href={paperAddress(eventId, "absences", { paper: "statement", person: participationId })}>
+      {t("printStatement")}
+    </FileLink>
+  )
+  const withRemoval = (date: string | number, row: number) => {
+    const { entered, meeting } = records[row] ?? {}
+    return (
+      <>
+        {date}{" "}
+        {entered?.eventId === eventId ? (
+          <FormDialog
+            size="sm"
+            tone="quiet"
+            label={t("remove")}
+            about={meeting}
+            lead={t("removeLead")}
+            submit={t("remove")}
+            action={removeRecordAction}
+            fixed={{ eventId, recordId: entered.id }}
+          />
+        ) : null}
+      </>
+    )
+  }
+  const decided = desk.decisions.map((one) => ({
+    key: one.id,
+    cells: [one.decidedOn, t(`outcome.${one.outcome}`), one.deciders, one.statement, one.byName],
+  }))
+  return (
+    <>
+      <PageHead
+        title={person?.name}
+        lead={[person?.groupName, person?.unit].filter(Boolean).join(" · ")}
+        actions={
+          <>
+            <EnterRecords desk={desk} />
+            {statement}
+          </>
+        }
+      />
+      <div className="flex flex-col gap-4">
+        {desk.proposals.map(({ key, rule, ruleSet, evidence, decision }) => (
+          <Callout
+            key={key}
+            tone={decision && decision.outcome !== "pending" ? "pine" : "amber"}
+            title={`${absenceRuleText(rule, t, locale)} → ${t(`outcome.${rule.action}`)}`}
+            action={
+              <FormDialog
+                size="sm"
+                label={t("decide.title")}
+                lead={t("decide.lead")}
+                submit={t("save")}
+                action={decideAbsenceAction}
+                fixed={{ eventId, participationId, proposalKey: key }}
+              >
+                <TextAreaField
+                  name="statement"
+                  label={t("decide.statement")}
+                  hint={t("decide.statementHint")}
+                  defaultValue={decision?.statement}
+                  required
+                  minLength={2}
+                  maxLength={4000}
+                />
+                <SelectField name="outcome" label={t("decide.outcome")}>
+                  {optionsFor(DECISION_OUTCOMES, (one) => t(`outcome.${one}`))}
+                </SelectField>
+                <TextField name="deciders" label={t("decide.deciders")} maxLength={200} />
+                <TextField name="decidedOn" type="date" label={t("column.date")} defaultValue={desk.today} required />
+              </FormDialog>
+            }
+          >
+            {listed(
+              evidence.map(({ date }) => date),
+              locale,
+            )}{" "}
+            · {ruleSet.source}
+          </Callout>
+        ))}
+        {decided.length > 0 ? (
+          <Panel title={t("decide.history")}>
+            <PlainTable
+              label={t("decide.history")}
+              columns={[
+                t("column.date"),
+                t("decide.outcome"),
+                t("decide.deciders"),
+                t("decide.statement"),
+                t("paper.signClerk"),
+              ]}
+              rows={decided}
+            />
+          </Panel>
+        ) : null}
+        <ReportPanel table={recordTable(t("records"), records, t)} first={withRemoval} />
+      </div>
+    </>
+  )
+}

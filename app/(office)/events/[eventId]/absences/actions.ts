@@ -1,0 +1,33 @@
+"use server"
+
+import { refresh } from "next/cache"
+import {
+  absenceDecisionAsk,
+  absenceSettingsAsk,
+  enterRecordsAsk,
+  importRecordsAsk,
+  removeRecordAsk,
+} from "@/lib/absences/schema/asks"
+import { decideAbsence, saveAbsenceSettings } from "@/lib/absences/store/decide"
+import { enterRecords, importRecords, removeRecord } from "@/lib/absences/store/enter"
+import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
+
+const importAside = runAside("lib/absences/store/enter", { importRecords }, { writes: true })
+
+export const importRecordsAction = timedAction(
+  "attendance.import",
+  importRecordsAsk,
+  async (actor, { eventId, file }, now) =>
+    importAside(actor, eventId, { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }, now),
+  refresh,
+)
+export const enterRecordsAction = timedAction("attendance.create", enterRecordsAsk, enterRecords, refresh)
+export const removeRecordAction = timedAction("attendance.delete", removeRecordAsk, removeRecord, refresh)
+export const decideAbsenceAction = timedAction("attendance.decide", absenceDecisionAsk, decideAbsence, refresh)
+export const absenceSettingsAction = timedAction(
+  "attendance.settings",
+  absenceSettingsAsk,
+  saveAbsenceSettings,
+  refresh,
+)

@@ -1,0 +1,39 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { FormDialog } from "@/components/ui/action-form"
+import { Dialog } from "@/components/ui/dialog"
+import { TextField } from "@/components/ui/field"
+import { useList } from "@/components/ui/use-list"
+import type { ImportedAttendance } from "@/lib/absences/store/enter"
+import { importRecordsAction } from "./actions"
+
+/** Takes a file of attendance, and says what was read, assumed and left out. */
+export function ImportRecords({ eventId }: { eventId: string }) {
+  const t = useTranslations("absences.import")
+  const list = useList()
+  const [read, setRead] = useState<ImportedAttendance | null>(null)
+  return (
+    <>
+      <FormDialog
+        label={t("title")}
+        lead={t("lead")}
+        submit={t("do")}
+        action={importRecordsAction}
+        fixed={{ eventId }}
+        onDone={setRead}
+      >
+        <TextField name="file" type="file" accept=".xlsx,.csv" label={t("file")} required />
+      </FormDialog>
+      {read ? (
+        <Dialog open onClose={() => setRead(null)} title={t("title")}>
+          <p className="m-0">{t("done", { count: read.written })}</p>
+          {read.known > 0 ? <p>{t("known", { count: read.known })}</p> : null}
+          {read.assumed > 0 ? <p>{t("assumed", { count: read.assumed })}</p> : null}
+          {read.skipped.length > 0 ? <p>{t("skipped", { sheets: list(read.skipped) })}</p> : null}
+        </Dialog>
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,111 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { paperAddress } from "@/components/documents/paper-address"
+import { ReportPanel } from "@/components/documents/report-panel"
+import { Badge } from "@/components/ui/badge"
+import { Button } from "@/components/ui/button"
+import { SelectField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { Link } from "@/components/ui/link"
+import { PageHead } from "@/components/ui/page-head"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { absencesFor } from "@/lib/absences/queries/desk"
+import { attendanceStatistics } from "@/lib/absences/rules/statistics"
+import { absenceRuleText, periodText } from "@/lib/absences/rules/words"
+import { periodInput } from "@/lib/absences/schema/asks"
+import type { NamedPerson } from "@/lib/attendance/queries/desk"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { AbsenceRulesForm, EnterRecords } from "./forms"
+import { ImportRecords } from "./import-records"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("absences"))("title") }
+}
+
+type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ period?: unknown }> }
+
+export default async function AbsencesPage({ params, searchParams }: Props) {
+  const actor = await requireActor()
+  const { eventId } = await params
+  const desk = (await absencesFor(actor, eventId, clock.now())) ?? notFound()
+  const locale = await currentLocale()
+  const t = wordsFor(locale, "absences")
+  const years = [...new Set(desk.records.map(({ date }) => date.slice(0, 4)))].reverse()
+  const period = periodInput.catch(years[0] ?? desk.today.slice(0, 4)).parse((await searchParams).period)
+  const { people, byGroup, byPerson } = attendanceStatistics(desk.people, desk.records, period, t)
+  const persons = new Map(desk.people.map((one) => [one.personId, one]))
+  const link = (one: NamedPerson | undefined) => (
+    <Link href={`/events/${eventId}/absences/${one?.id}`} className="inline-block min-h-6 font-medium text-blue">
+      {one?.name}
+    </Link>
+  )
+  const rows = desk.proposals.map(({ key, person, rule, evidence, decision }) => {
+    const outcome = decision?.outcome ?? "pending"
+    const state = (
+      <Badge key="state" mark tone={outcome === "pending" ? "amber" : "pine"}>
+        {t(`outcome.${outcome}`)}
+      </Badge>
+    )
+    return {
+      key: `${person} ${key}`,
+      cells: [
+        link(persons.get(person)),
+        absenceRuleText(rule, t, locale),
+        evidence.at(-1)?.date,
+        t(`outcome.${rule.action}`),
+        state,
+      ],
+    }
+  })
+  return (
+    <>
+      <PageHead
+        title={t("title")}
+        lead={t("lead")}
+        actions={
+          <>
+            <AbsenceRulesForm event={desk.event} />
+            <ImportRecords eventId={eventId} />
+            <EnterRecords desk={desk} />
+          </>
+        }
+      />
+      {years.length === 0 ? (
+        <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
+      ) : (
+        <div className="flex flex-col gap-4">
+          <Panel title={t("proposals")} aside={t("proposalsLead")}>
+            <PlainTable
+              label={t("proposals")}
+              columns={[t("column.name"), t("column.rule"), t("column.last"), t("column.action"), t("decide.outcome")]}
+              rows={rows}
+              empty={t("noProposals")}
+            />
+          </Panel>
+          <form className="flex flex-wrap items-end gap-2">
+            <SelectField name="period" label={t("period")} defaultValue={period}>
+              {optionsFor(
+                years.flatMap((year) => [year, `${year}-1`, `${year}-2`]),
+                (one) => periodText(one, t),
+              )}
+            </SelectField>
+            <Button type="submit">{t("show")}</Button>
+            <FileLink href={paperAddress(eventId, "absences", { paper: "statistics", period })}>
+              {t("publishable")}
+            </FileLink>
+            <FileLink href={paperAddress(eventId, "absences", { paper: "statistics", period, format: "xlsx" })}>
+              {t("excel")}
+            </FileLink>
+          </form>
+          <ReportPanel table={byGroup} />
+          <ReportPanel table={byPerson} first={(_, row) => link(people[row])} />
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,29 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { timedAction } from "@/lib/platform/action"
+import { annulElectionAsk, boxAsk, issueAsk, oneElection, saveElectionAsk, sheetAsk } from "@/lib/votes/schema/election"
+import { annulVoteAsk, voteAsk } from "@/lib/votes/schema/vote"
+import {
+  announceElection,
+  annulElection,
+  approveElection,
+  followElection,
+  issueBallots,
+  recountBox,
+  saveElection,
+  typeSheet,
+} from "@/lib/votes/store/election"
+import { annulVote, recordVote } from "@/lib/votes/store/vote"
+
+export const recordVoteAction = timedAction("vote.create", voteAsk, recordVote, refresh)
+export const annulVoteAction = timedAction("vote.annul", annulVoteAsk, annulVote, refresh)
+
+export const saveElectionAction = timedAction("election.save", saveElectionAsk, saveElection, refresh)
+export const approveElectionAction = timedAction("election.approve", oneElection, approveElection, refresh)
+export const issueBallotsAction = timedAction("election.issue", issueAsk, issueBallots, refresh)
+export const typeSheetAction = timedAction("election.type", sheetAsk, typeSheet, refresh)
+export const recountBoxAction = timedAction("election.recount", boxAsk, recountBox, refresh)
+export const announceElectionAction = timedAction("election.announce", oneElection, announceElection, refresh)
+export const annulElectionAction = timedAction("election.annul", annulElectionAsk, annulElection, refresh)
+export const followElectionAction = timedAction("election.follow", oneElection, followElection, refresh)

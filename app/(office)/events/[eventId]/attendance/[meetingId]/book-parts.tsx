@@ -1,0 +1,167 @@
+import { useLocale, useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { TickGroups } from "@/components/ui/tick-groups"
+import type { bookFor } from "@/lib/attendance/queries/book"
+import { takesBack } from "@/lib/attendance/rules/fold"
+import type { BookLine } from "@/lib/attendance/rules/papers"
+import { linesAt, linesByGroup, memberLines } from "@/lib/attendance/rules/tally"
+import { entryTime } from "@/lib/attendance/rules/words"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { messageWith } from "@/lib/kernel/sentence"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { closeRegisterAction, enterAttendanceAction, voidEntriesAction } from "../actions"
+
+type Book = NonNullable<Awaited<ReturnType<typeof bookFor>>>
+
+function ReasonField({ given }: { given?: string }) {
+  const t = useTranslations("attendance")
+  return (
+    <TextField name="reason" label={t("book.reason")} defaultValue={given} required minLength={2} maxLength={200} />
+  )
+}
+
+/** 补签, clearing after a rehearsal, and closing. */
+export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; ask: MeetingInEvent; now: Date }) {
+  const t = useTranslations("attendance")
+  const common = useTranslations("register")
+  const time = (at: number) => entryTime({ at }, roll.zone)
+  const unsigned = linesByGroup(
+    roll,
+    lines.filter(({ moves }) => !moves.arrived),
+  ).flatMap(([group, own]) =>
+    own.map(({ person }) => ({
+      id: person.id,
+      name: person.name,
+      group: person.away ? common("standing.excused") : group || common(`category.${person.category}`),
+    })),
+  )
+  const running = now.getTime() > roll.startsAt + 60_000 && now.getTime() < roll.endsAt
+  return (
+    <>
+      {now.getTime() < roll.startsAt && lines.some(({ moves }) => moves.arrived) ? (
+        <FormDialog
+          label={t("book.clear")}
+          lead={t("book.clearLead")}
+          submit={t("book.clear")}
+          action={voidEntriesAction}
+          fixed={{ ...ask, nonce: null }}
+        >
+          <ReasonField />
+        </FormDialog>
+      ) : null}
+      <FormDialog
+        wide
+        label={t("book.paper")}
+        lead={t("book.paperLead")}
+        submit={t("save")}
+        done={t("saved")}
+        action={enterAttendanceAction}
+        fixed={{ ...ask, kind: "IN", way: "paper" }}
+      >
+        <TickGroups name="participationIds" legend={t("column.group")} things={unsigned} />
+        <FieldGroup least={240}>
+          <TextField name="time" type="time" label={t("column.time")} defaultValue={time(roll.startsAt)} required />
+          <ReasonField given={t("book.paperReason")} />
+        </FieldGroup>
+      </FormDialog>
+      {roll.endedAt === null ? (
+        <FormDialog
+          tone="primary"
+          label={t("book.close")}
+          lead={t("book.closeLead", { count: linesAt(memberLines(lines), "missing").length })}
+          submit={t("book.close")}
+          action={closeRegisterAction}
+          fixed={ask}
+        >
+          <TextField
+            name="time"
+            type="time"
+            label={t("book.closeTime")}
+            defaultValue={time(running ? now.getTime() : roll.endsAt)}
+            required
+          />
+        </FormDialog>
+      ) : (
+        <ActionButton label={t("book.reopen")} action={closeRegisterAction} input={{ ...ask, time: null }} />
+      )}
+    </>
+  )
+}
+
+/** Everything the register has of one person. `ask`: null for those who may only read. */
+export function PersonLog({
+  book: { roll, origins },
+  line,
+  ask,
+}: {
+  book: Book
+  line: BookLine
+  ask: MeetingInEvent | null
+}) {
+  const t = useTranslations("attendance")
+  const locale = useLocale()
+  const { id, name } = line.person
+  const rows = line.moves.steps.map(({ entry, meaning }) => {
+    const origin = origins.get(entry.nonce)
+    const undo = ask && meaning !== "voided" && !takesBack(entry) && (
+      <FormDialog
+        size="sm"
+        label={t("book.void")}
+        about={entryTime(entry, roll.zone)}
+        submit={t("book.void")}
+        action={voidEntriesAction}
+        fixed={{ ...ask, nonce: entry.nonce }}
+      >
+        <ReasonField />
+      </FormDialog>
+    )
+    const what =
+      meaning === "back" || meaning === "again" || meaning === "stray" || meaning === "voided"
+        ? messageWith(t, `meaning.${meaning}`, { entry: t(`entry.${entry.kind}`) })
+        : t(`entry.${entry.kind}`)
+    const by = [entry.door, origin?.byName].filter(Boolean).join(" · ")
+    return {
+      key: entry.nonce,
+      cells: [
+        dayAndTime(new Date(entry.at), roll.zone, locale),
+        what,
+        t(`way.${entry.way}`),
+        by,
+        origin && dayAndTime(origin.receivedAt, roll.zone, locale),
+        origin?.note,
+        undo,
+      ],
+    }
+  })
+  const correct = ask && (
+    <FormDialog
+      size="sm"
+      label={t("book.correct")}
+      about={name}
+      submit={t("save")}
+      action={enterAttendanceAction}
+      fixed={{ ...ask, participationIds: [id], way: "correction" }}
+    >
+      <FieldGroup>
+        <SelectField name="kind" label={t("column.entry")}>
+          {optionsFor(["IN", "OUT"], (kind) => t(`entry.${kind}`))}
+        </SelectField>
+        <TextField name="time" type="time" label={t("column.time")} required />
+      </FieldGroup>
+      <ReasonField />
+    </FormDialog>
+  )
+  const columns = [
+    ...(["time", "entry", "way", "by", "received", "remark"] as const).map((key) => t(`column.${key}`)),
+    t("devices.actions"),
+  ]
+  return (
+    <Panel title={t("book.logOf", { name })} aside={t("book.logLead")} actions={correct} className="mb-4">
+      <PlainTable label={t("book.logOf", { name })} columns={columns} rows={rows} empty={t("book.noEntries")} />
+    </Panel>
+  )
+}

@@ -1,0 +1,29 @@
+import { notFound } from "next/navigation"
+import { CallList } from "@/components/attendance/call-list"
+import { mayKeepDoor } from "@/lib/attendance/policy"
+import { rollFor } from "@/lib/attendance/queries/book"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { maySeePersonalData } from "@/lib/events/policy"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { revealPhoneAction } from "../../../people/actions"
+import { noteCallAction } from "../../actions"
+import { attendanceTitle, RegisterHead } from "../../heads"
+
+export const generateMetadata = attendanceTitle("calls")
+
+export default async function CallsPage({ params }: { params: Promise<MeetingInEvent> }) {
+  const actor = await requireActor()
+  const ask = await params
+  const found = (await rollFor(actor, ask, clock.now())) ?? notFound()
+  return (
+    <>
+      <RegisterHead actor={actor} access={found} here="calls" />
+      <CallList
+        {...ask}
+        note={mayKeepDoor(actor, found.membership) ? noteCallAction : null}
+        reveal={maySeePersonalData(actor, found.membership) ? revealPhoneAction : null}
+      />
+    </>
+  )
+}

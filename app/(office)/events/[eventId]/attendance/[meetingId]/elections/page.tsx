@@ -1,0 +1,34 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { EmptyState } from "@/components/ui/panel"
+import { mayKeepRegister } from "@/lib/attendance/policy"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { votingFor } from "@/lib/votes/queries"
+import { attendanceTitle, RegisterHead } from "../../heads"
+import { ElectionForm, ElectionPanel } from "./election-panel"
+
+export const generateMetadata = attendanceTitle("elections")
+
+export default async function ElectionsPage({ params }: { params: Promise<MeetingInEvent> }) {
+  const actor = await requireActor()
+  const voting = (await votingFor(actor, await params, clock.now())) ?? notFound()
+  const t = await getTranslations("votes")
+  return (
+    <>
+      <RegisterHead
+        actor={actor}
+        access={voting}
+        here="elections"
+        actions={mayKeepRegister(actor, voting.membership) ? <ElectionForm voting={voting} /> : null}
+      />
+      {voting.elections.length === 0 ? <EmptyState title={t("none")}>{t("noneBody")}</EmptyState> : null}
+      <div className="flex flex-col gap-4">
+        {voting.elections.toReversed().map((election) => (
+          <ElectionPanel key={election.id} actor={actor} voting={voting} election={election} />
+        ))}
+      </div>
+    </>
+  )
+}

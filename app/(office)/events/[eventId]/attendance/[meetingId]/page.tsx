@@ -1,0 +1,132 @@
+import { notFound } from "next/navigation"
+import { z } from "zod"
+import { paperAddress } from "@/components/documents/paper-address"
+import { Badge } from "@/components/ui/badge"
+import { Button, LinkButton } from "@/components/ui/button"
+import { SelectField, TextField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { mayKeepRegister } from "@/lib/attendance/policy"
+import { bookFor, headCountsOf, registerWords } from "@/lib/attendance/queries/book"
+import { placesInRoll } from "@/lib/attendance/rules/feed"
+import { bookRemark } from "@/lib/attendance/rules/papers"
+import { chairSentence, headFigures, WHEREABOUTS } from "@/lib/attendance/rules/tally"
+import { entryTime, rollSeatText, standingText } from "@/lib/attendance/rules/words"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { DAY_STANDINGS, type RollPerson } from "@/lib/attendance/schema/register"
+import { timeOf } from "@/lib/kernel/zoned"
+import { keyMatcher } from "@/lib/names/rules/search"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { attendanceTitle, RegisterHead } from "../heads"
+import { BookActions, PersonLog } from "./book-parts"
+
+export const generateMetadata = attendanceTitle("book")
+
+type Props = { params: Promise<MeetingInEvent>; searchParams: Promise<Record<string, unknown>> }
+const text = z.string().catch("")
+const view = z.object({ find: text, standing: text, person: text, page: z.coerce.number().int().min(1).catch(1) })
+const PAGE = 100
+const TONES = { inside: "pine", out: "blue", excused: "amber", missing: "seal" } as const
+
+export default async function RegisterPage({ params, searchParams }: Props) {
+  const actor = await requireActor()
+  const ask = { ...(await params) }
+  const now = clock.now()
+  const book = (await bookFor(actor, ask, now)) ?? notFound()
+  const { find, standing, person: opened, page } = view.parse(await searchParams)
+  const words = registerWords(await currentLocale())
+  const { t, common } = words
+  const { roll, lines } = book
+  const keeps = mayKeepRegister(actor, book.membership)
+  const named = keyMatcher(find)
+  const matches = ({ id, group }: RollPerson) =>
+    group.includes(find) || named(book.index.searchKeys[placesInRoll(roll).get(id) ?? -1] ?? "")
+  const shown = lines.filter((line) => matches(line.person) && (standing === "" || line.standing === standing))
+  const address = (more: Record<string, string>) =>
+    `?${new URLSearchParams({ find, standing, page: String(page), ...more })}`
+  const file = (more: Record<string, string>) =>
+    paperAddress(ask.eventId, "attendance", { meeting: ask.meetingId, ...more })
+  const chosen = lines.find(({ person }) => person.id === opened)
+  const rows = shown.slice((page - 1) * PAGE, page * PAGE).map((line) => {
+    const {
+      person,
+      moves: { arrived },
+    } = line
+    return {
+      key: person.id,
+      cells: [
+        <Link key="name" href={address({ person: person.id })} className="inline-block min-h-6 font-medium text-blue">
+          {person.name}
+        </Link>,
+        person.group || common(`category.${person.category}`),
+        rollSeatText(person, common),
+        <Badge key="standing" mark tone={TONES[WHEREABOUTS[line.standing]]}>
+          {standingText(line, common)}
+        </Badge>,
+        entryTime(arrived, roll.zone),
+        arrived && `${t(`way.${arrived.way}`)} ${arrived.door}`,
+        bookRemark(line, words),
+      ],
+    }
+  })
+  return (
+    <>
+      <RegisterHead
+        actor={actor}
+        access={book}
+        here="book"
+        actions={keeps ? <BookActions book={book} ask={ask} now={now} /> : null}
+      />
+      {chosen ? <PersonLog book={book} line={chosen} ask={keeps ? ask : null} /> : null}
+      <Panel padded className="mb-4">
+        <p className="mt-0 mb-2 font-serif text-[19px]">{chairSentence(headFigures(roll, lines, "opening"), t)}</p>
+        <div className="flex flex-wrap gap-2">
+          <FileLink size="sm" href={file({ paper: "statistics" })}>
+            {t("paper.statistics")} PDF
+          </FileLink>
+          <FileLink size="sm" href={file({ paper: "statistics", format: "xlsx" })}>
+            {t("paper.statistics")} Excel
+          </FileLink>
+          {(await headCountsOf(ask)).map(({ number, at }) => (
+            <FileLink key={number} size="sm" href={file({ paper: "count", number: String(number) })}>
+              {t("paper.count", { number })} {timeOf(at, roll.zone)}
+            </FileLink>
+          ))}
+        </div>
+      </Panel>
+      <Panel>
+        <form className="flex flex-wrap items-end gap-3 p-3">
+          <TextField name="find" label={t("book.find")} defaultValue={find} />
+          <SelectField name="standing" label={t("column.standing")} defaultValue={standing}>
+            <option value="">{t("book.all")}</option>
+            {optionsFor(
+              DAY_STANDINGS.filter((one) => lines.some((line) => line.standing === one)),
+              (one) => common(`standing.${one}`),
+            )}
+          </SelectField>
+          <Button type="submit">{t("book.search")}</Button>
+          <span className="flex-1 py-1.5 text-right text-ink-2">
+            {t("book.page", { count: shown.length, page, pages: Math.ceil(shown.length / PAGE) || 1 })}
+          </span>
+          {page > 1 ? <LinkButton href={address({ page: String(page - 1) })}>{t("book.previous")}</LinkButton> : null}
+          {page * PAGE < shown.length ? (
+            <LinkButton href={address({ page: String(page + 1) })}>{t("book.next")}</LinkButton>
+          ) : null}
+        </form>
+        <PlainTable
+          label={t("paper.people")}
+          columns={(["name", "group", "seat", "standing", "time", "way", "remark"] as const).map((key) =>
+            t(`column.${key}`),
+          )}
+          rows={rows}
+          empty={t("book.nobody")}
+        />
+      </Panel>
+    </>
+  )
+}

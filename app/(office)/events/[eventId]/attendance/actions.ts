@@ -1,0 +1,56 @@
+"use server"
+
+import { refresh } from "next/cache"
+import QRCode from "qrcode"
+import {
+  addDeviceAsk,
+  attendanceSettingsAsk,
+  callAsk,
+  cardAsk,
+  closeRegisterAsk,
+  endDeviceAsk,
+  enterAsk,
+  headCountAsk,
+  mandateAsk,
+  ownDeviceAsk,
+  removeMandateAsk,
+  voidAsk,
+} from "@/lib/attendance/schema/asks"
+import { addDevice, addOwnDevice, bindCard, endDevice } from "@/lib/attendance/store/devices"
+import { closeRegister, enterAttendance, noteCall, voidEntries } from "@/lib/attendance/store/enter"
+import { countHeads } from "@/lib/attendance/store/head-count"
+import { addMandateChange, removeMandateChange, saveAttendanceSettings } from "@/lib/attendance/store/rules"
+import { accept } from "@/lib/kernel/outcome"
+import { timedAction } from "@/lib/platform/action"
+import { baseUrl } from "@/lib/platform/base-url"
+
+export const addDeviceAction = timedAction(
+  "device.create",
+  addDeviceAsk,
+  async (actor, ask, now) => {
+    const added = await addDevice(actor, ask, now)
+    if (!added.ok) return added
+    const { code } = added.value
+    const address = `${baseUrl()}/check-in`
+    return accept({ code, address, qr: await QRCode.toDataURL(`${address}#code=${code}`, { width: 440 }) })
+  },
+  refresh,
+)
+export const ownDeviceAction = timedAction("device.own", ownDeviceAsk, addOwnDevice)
+export const endDeviceAction = timedAction("device.disable", endDeviceAsk, endDevice, refresh)
+export const bindCardAction = timedAction("card.create", cardAsk, bindCard, refresh)
+
+export const enterAttendanceAction = timedAction("register.enter", enterAsk, enterAttendance, refresh)
+export const voidEntriesAction = timedAction("register.void", voidAsk, voidEntries, refresh)
+export const noteCallAction = timedAction("register.call", callAsk, noteCall)
+export const countHeadsAction = timedAction("register.count", headCountAsk, countHeads, refresh)
+export const closeRegisterAction = timedAction("register.close", closeRegisterAsk, closeRegister, refresh)
+
+export const attendanceSettingsAction = timedAction(
+  "register.settings",
+  attendanceSettingsAsk,
+  saveAttendanceSettings,
+  refresh,
+)
+export const addMandateAction = timedAction("mandate.create", mandateAsk, addMandateChange, refresh)
+export const removeMandateAction = timedAction("mandate.delete", removeMandateAsk, removeMandateChange, refresh)

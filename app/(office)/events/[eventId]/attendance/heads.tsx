@@ -1,0 +1,101 @@
+import { type MessageKey, useLocale, useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
+import { PageHead } from "@/components/ui/page-head"
+import { Tabs } from "@/components/ui/tabs"
+import { mayKeepRegister } from "@/lib/attendance/policy"
+import { entryTime } from "@/lib/attendance/rules/words"
+import type { Roll } from "@/lib/attendance/schema/register"
+import { mayRunEvent } from "@/lib/events/policy"
+import type { EventAccess } from "@/lib/events/queries/access"
+import type { UserActor } from "@/lib/kernel/actor"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { mayReadPresence } from "@/lib/presence/policy"
+import { mayTypeSheets } from "@/lib/votes/policy"
+
+type Viewer = { actor: UserActor; access: EventAccess }
+type TabName = MessageKey<"attendance.tabs">
+
+/** `generateMetadata` of a page of the register. */
+export const attendanceTitle = (tab: TabName) => async () => ({
+  title: (await getTranslations("attendance.tabs"))(tab),
+})
+
+function AllowedTabs({
+  here,
+  tabs,
+}: {
+  here: TabName
+  tabs: readonly (readonly [TabName, href: string, allowed: boolean])[]
+}) {
+  const t = useTranslations("attendance")
+  return (
+    <Tabs
+      label={t("title")}
+      tabs={tabs.flatMap(([name, href, allowed]) =>
+        allowed ? { href, label: t(`tabs.${name}`), here: name === here } : [],
+      )}
+    />
+  )
+}
+
+/** The head of the pages about all meetings of an event. */
+export function AttendanceHead({
+  actor,
+  access: { event, membership },
+  here,
+  actions,
+}: Viewer & { here: TabName; actions?: ReactNode }) {
+  const t = useTranslations("attendance")
+  const base = `/events/${event.id}/attendance`
+  return (
+    <>
+      <PageHead title={t("title")} lead={t("lead")} actions={actions} />
+      <AllowedTabs
+        here={here}
+        tabs={[
+          ["meetings", base, true],
+          ["devices", `${base}/devices`, mayKeepRegister(actor, membership)],
+          ["rules", `${base}/rules`, mayRunEvent(actor, membership)],
+        ]}
+      />
+    </>
+  )
+}
+
+/** The head of the pages about one meeting. */
+export function RegisterHead({
+  actor,
+  access: { event, membership, roll },
+  here,
+  actions,
+}: Viewer & { access: { roll: Roll }; here: TabName; actions?: ReactNode }) {
+  const t = useTranslations("attendance")
+  const locale = useLocale()
+  const base = `/events/${event.id}/attendance/${roll.meetingId}`
+  const ended = roll.endedAt === null ? "" : t("book.endedAt", { time: entryTime({ at: roll.endedAt }, roll.zone) })
+  const lead = [
+    dayAndTime(new Date(roll.startsAt), roll.zone, locale),
+    roll.room,
+    t("book.version", { number: roll.version }),
+    ended,
+  ]
+    .filter(Boolean)
+    .join(" · ")
+  return (
+    <>
+      <PageHead serif title={roll.title} lead={lead} actions={actions} />
+      <AllowedTabs
+        here={here}
+        tabs={[
+          ["book", base, mayReadPresence(actor)],
+          ["board", `/board/${event.id}/${roll.meetingId}`, true],
+          ["calls", `${base}/calls`, true],
+          ["votes", `${base}/votes`, mayTypeSheets(actor, membership)],
+          ["elections", `${base}/elections`, mayTypeSheets(actor, membership)],
+          ["reconcile", `${base}/reconcile`, mayReadPresence(actor)],
+        ]}
+      />
+    </>
+  )
+}

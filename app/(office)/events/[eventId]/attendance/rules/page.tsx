@@ -1,0 +1,165 @@
+import { notFound } from "next/navigation"
+import { useLocale, useTranslations } from "next-intl"
+import { ActionForm, FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { attendanceRulesFor } from "@/lib/attendance/queries/desk"
+import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/attendance/rules/mandates"
+import { BODIES, LEGAL_QUORUM } from "@/lib/attendance/rules/quorum"
+import { SHARES } from "@/lib/events/schema/shares"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { dayOf, momentLabel } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { addMandateAction, attendanceSettingsAction, removeMandateAction } from "../actions"
+import { AttendanceHead, attendanceTitle } from "../heads"
+
+export const generateMetadata = attendanceTitle("rules")
+type Found = NonNullable<Awaited<ReturnType<typeof attendanceRulesFor>>>
+
+function Mandates({ found: { event, deputies, mandates }, now }: { found: Found; now: Date }) {
+  const t = useTranslations("attendance")
+  const locale = useLocale()
+  const { id: eventId, zone } = event
+  const inOffice = (at: Date) =>
+    deputiesInOffice(event.settings.deputiesInOffice, deputies.length, outOfOffice(mandates, at))
+  const rows = mandates.map(({ id, participationId, at, cause, basis }) => {
+    const name = deputies.find((one) => one.id === participationId)?.name
+    const remove = (
+      <FormDialog
+        key="remove"
+        size="sm"
+        label={t("mandate.remove")}
+        about={name}
+        lead={t("mandate.removeLead")}
+        submit={t("mandate.remove")}
+        action={removeMandateAction}
+        fixed={{ eventId, changeId: id }}
+      />
+    )
+    return {
+      key: id,
+      cells: [momentLabel(at, zone, locale), name, messageOfData(t, `cause.${cause}`), basis, inOffice(at), remove],
+    }
+  })
+  const add = (
+    <FormDialog
+      size="sm"
+      label={t("mandate.add")}
+      lead={t("mandate.lead")}
+      submit={t("save")}
+      action={addMandateAction}
+      fixed={{ eventId }}
+    >
+      <FieldGroup least={200}>
+        <SelectField name="participationId" label={t("column.name")} required>
+          <option value="" />
+          {namedOptions(deputies)}
+        </SelectField>
+        <SelectField name="cause" label={t("mandate.cause")} defaultValue="resigned">
+          {optionsFor(MANDATE_CAUSES, (cause) => t(`cause.${cause}`))}
+        </SelectField>
+        <TextField name="day" type="date" label={t("mandate.day")} defaultValue={dayOf(now, zone)} required />
+        <TextField name="time" type="time" label={t("column.time")} defaultValue="00:00" required />
+      </FieldGroup>
+      <TextField name="basis" label={t("mandate.basis")} required minLength={2} maxLength={200} />
+    </FormDialog>
+  )
+  return (
+    <Panel title={t("mandate.title")} aside={t("mandate.now", { count: inOffice(now) })} actions={add} className="mb-4">
+      <PlainTable
+        label={t("mandate.title")}
+        columns={[
+          t("mandate.day"),
+          t("column.name"),
+          t("mandate.cause"),
+          t("mandate.basis"),
+          t("mandate.after"),
+          t("devices.actions"),
+        ]}
+        rows={rows}
+        empty={t("mandate.none")}
+      />
+    </Panel>
+  )
+}
+
+function RulesForm({ found: { event, approvers } }: { found: Found }) {
+  const t = useTranslations("attendance")
+  const settings = event.settings.attendance
+  const number = (name: "lateMinutes" | "leaveDays" | "longLeaveDays") => (
+    <TextField
+      name={`settings.${name}`}
+      type="number"
+      min={0}
+      max={60}
+      required
+      label={t(`rules.${name}`)}
+      defaultValue={settings[name]}
+    />
+  )
+  return (
+    <ActionForm action={attendanceSettingsAction} fixed={{ eventId: event.id }} submit={t("save")} done={t("saved")}>
+      <FieldGroup legend={t("quorum.title")} least={300}>
+        {BODIES.map((body) => (
+          <SelectField
+            key={body}
+            name={`settings.localQuorum.${body}`}
+            label={t(`body.${body}`)}
+            hint={LEGAL_QUORUM[body].source}
+            defaultValue={settings.localQuorum[body]}
+          >
+            <option value="">{t("rules.byLaw", { share: t(`share.${LEGAL_QUORUM[body].share}`) })}</option>
+            {optionsFor(SHARES.slice(SHARES.indexOf(LEGAL_QUORUM[body].share) + 1), (share) => t(`share.${share}`))}
+          </SelectField>
+        ))}
+        <TextField
+          name="settings.localSource"
+          label={t("rules.localSource")}
+          defaultValue={settings.localSource}
+          maxLength={100}
+        />
+        <SelectField name="settings.body" label={t("rules.body")} defaultValue={settings.body}>
+          {optionsFor(["congress", "committee"], (body) => t(`body.${body}`))}
+        </SelectField>
+        {number("lateMinutes")}
+      </FieldGroup>
+      <FieldGroup legend={t("rules.leave")} least={300}>
+        {number("leaveDays")}
+        {number("longLeaveDays")}
+        <SelectField
+          name="settings.longLeaveApproverId"
+          label={t("rules.approver")}
+          defaultValue={settings.longLeaveApproverId}
+        >
+          <option value="">{t("rules.anyOrganiser")}</option>
+          {namedOptions(approvers)}
+        </SelectField>
+        <TextAreaField
+          name="settings.leaveReasons"
+          data-lines
+          rows={4}
+          label={t("rules.leaveReasons")}
+          hint={t("rules.leaveReasonsHint")}
+          defaultValue={settings.leaveReasons.join("\n")}
+        />
+      </FieldGroup>
+    </ActionForm>
+  )
+}
+
+export default async function AttendanceRulesPage({ params }: { params: Promise<{ eventId: string }> }) {
+  const actor = await requireActor()
+  const found = (await attendanceRulesFor(actor, (await params).eventId)) ?? notFound()
+  return (
+    <>
+      <AttendanceHead actor={actor} access={found} here="rules" />
+      <Mandates found={found} now={clock.now()} />
+      <Panel padded>
+        <RulesForm found={found} />
+      </Panel>
+    </>
+  )
+}

@@ -1,0 +1,23 @@
+import { syncAsk } from "@/lib/attendance/schema/asks"
+import { BATCH_SIZE } from "@/lib/attendance/schema/register"
+import { syncDevice } from "@/lib/attendance/store/sync"
+import { clock } from "@/lib/platform/clock"
+import { readInput } from "@/lib/platform/input"
+import { jsonAnswer } from "@/lib/platform/json-answer"
+import { route } from "@/lib/platform/route"
+import { refuseTrouble } from "@/lib/platform/trouble"
+import { deviceToken } from "../device-cookie"
+
+/** Takes the entries of a device and answers with what is new (docs/attendance.md). */
+export const POST = route({ writes: true, bytes: BATCH_SIZE * 800 }, async (request: Request) => {
+  const token = deviceToken(request)
+  if (token === "") return jsonAnswer({ code: "device_unpaired" }, 401)
+  const ask = readInput(syncAsk, await request.json().catch(() => null))
+  if (!ask.ok) return jsonAnswer(ask.refusal, 400)
+  try {
+    const synced = await syncDevice(token, ask.value, clock.now())
+    return synced.ok ? jsonAnswer(synced.value) : jsonAnswer(synced.refusal, 401)
+  } catch (error) {
+    return jsonAnswer(refuseTrouble(error).refusal, 503)
+  }
+})

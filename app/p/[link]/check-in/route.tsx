@@ -1,0 +1,99 @@
+import QRCode from "qrcode"
+import type { ReactNode } from "react"
+import { Line, Send } from "@/components/itinerary/form-parts"
+import { PostForm } from "@/components/itinerary/post-form"
+import { AnswerMessage } from "@/components/itinerary/said"
+import { ownAttendance } from "@/lib/absences/queries/records"
+import { recordTally } from "@/lib/absences/rules/statistics"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { ownCheckIn } from "@/lib/attendance/queries/own"
+import { entryTime, standingText } from "@/lib/attendance/rules/words"
+import { ownPart } from "@/lib/itineraries/queries/own"
+import { shortDay } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { crashPage, gonePage, htmlPage } from "../document"
+import { ownWords } from "../words"
+
+const Part = ({ title, children }: { title: string; children: ReactNode }) => (
+  <section className="border-line-2 border-t px-4 py-3">
+    <h2 className="m-0 mb-1 font-semibold text-[1em]">{title}</h2>
+    {children}
+  </section>
+)
+const Entry = ({ what, standing }: { what: string; standing: string }) => (
+  <p className="m-0 flex justify-between gap-3 py-0.5">
+    {what} <strong className="shrink-0">{standing}</strong>
+  </p>
+)
+
+async function checkInPage(link: string, search: URLSearchParams): Promise<Response> {
+  const delegate = await delegateByToken(link)
+  const part = delegate && (await ownPart(delegate))
+  if (!delegate || !part) return gonePage()
+  const words = await ownWords()
+  const { t, locale } = words
+  const { zone } = part.event
+  const now = clock.now()
+  const [{ code, today }, year] = await Promise.all([
+    ownCheckIn(delegate, part, now),
+    ownAttendance(delegate, zone, now),
+  ])
+  const picture = await QRCode.toString(code, { type: "svg", margin: 3 })
+  return htmlPage(
+    { title: t("checkIn.title"), link },
+    <>
+      <p className="kept-copy m-0 border-amber border-b bg-amber-soft px-4 py-[0.6em]">{t("checkIn.kept")}</p>
+      <p className="m-0 px-4 pt-3">
+        <a href={`/p/${link}`} className="inline-flex min-h-9 items-center text-blue">
+          ← {t("noticeBack")}
+        </a>
+      </p>
+      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
+      <div className="px-4 pb-3 text-center">
+        <h1 className="m-0 font-bold text-[2em]">{part.name}</h1>
+        <p className="m-0">{part.groupName}</p>
+        {/* biome-ignore lint/performance/noImgElement: the page is written without the framework */}
+        <img
+          src={`data:image/svg+xml,${encodeURIComponent(picture)}`}
+          alt={t("checkIn.title")}
+          className="mx-auto w-full max-w-sm"
+        />
+        <p className="m-0 font-bold text-[1.2em] tracking-widest">{code}</p>
+        <p className="m-0 text-[0.9em] text-ink-2">{t("checkIn.hint")}</p>
+      </div>
+      <Part title={t("checkIn.today")}>
+        {today.map((line) => (
+          <Entry
+            key={line.meetingId}
+            what={line.title}
+            standing={`${entryTime(line.arrived, zone)} ${standingText(line, wordsFor(locale, "register"))}`}
+          />
+        ))}
+        {today.length === 0 ? t("checkIn.nothingToday") : null}
+      </Part>
+      <Part title={t("checkIn.self")}>
+        <PostForm link={link} name="check-in" failed={t("postFailed")} fields={{}}>
+          <Line name="code" label={t("checkIn.doorCode")} value="" required max={10} digits />
+          <Send>{t("checkIn.send")}</Send>
+        </PostForm>
+      </Part>
+      <Part title={t("checkIn.year")}>
+        <p className="m-0 text-ink-2">{t("checkIn.sum", recordTally(year))}</p>
+        {year.map(({ date, meeting, standing }) => (
+          <Entry
+            key={`${date} ${meeting}`}
+            what={`${shortDay(new Date(date), "UTC", locale)} ${meeting}`}
+            standing={wordsFor(locale, "absences")(`standing.${standing}`)}
+          />
+        ))}
+      </Part>
+    </>,
+  )
+}
+
+/** A delegate's code for the door, and their own attendance. */
+export const GET = route({}, async (request: Request, { params }: { params: Promise<{ link: string }> }) =>
+  checkInPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
+)

@@ -1,0 +1,85 @@
+import { useTranslations } from "next-intl"
+import type { ComponentProps } from "react"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { timeOf } from "@/lib/kernel/zoned"
+import type { Voting } from "@/lib/votes/queries"
+import { postTitle } from "@/lib/votes/rules/papers"
+import type { BoxCount } from "@/lib/votes/schema/count"
+import type { ElectionPost } from "@/lib/votes/schema/election"
+
+/** A number of votes or ballots. */
+export const VotesField = (props: ComponentProps<typeof TextField>) => (
+  <TextField type="number" inputMode="numeric" min={0} max={100_000} required autoComplete="off" {...props} />
+)
+
+/** The head count that a vote rests on: a new one, or one that was frozen for a vote. */
+export function HeadCountField({ voting: { counts, now, roll } }: { voting: Voting }) {
+  const t = useTranslations("votes")
+  return (
+    <SelectField name="headCountId" label={t("vote.present")}>
+      <option value="">{t("vote.countNow", { count: now.tally.inside })}</option>
+      {counts
+        .filter(({ figures }) => figures.purpose === "vote")
+        .map(({ id, number, at, figures }) => (
+          <option key={id} value={id}>
+            {t("vote.counted", { number, time: timeOf(at, roll.zone), count: figures.tally.inside })}
+          </option>
+        ))}
+    </SelectField>
+  )
+}
+
+/** The fields of a count sheet in the order of its paper. `own`: what this typist typed before; nobody else's figures are shown. */
+export function SheetFields({ posts, own }: { posts: readonly ElectionPost[]; own: BoxCount | undefined }) {
+  const t = useTranslations("votes")
+  return (
+    <>
+      <FieldGroup>
+        <VotesField name="returned" label={t("field.returned")} defaultValue={own?.returned} />
+      </FieldGroup>
+      {posts.map((post, at) => {
+        const typed = own?.posts[post.id]
+        return (
+          <div key={post.id} className="flex flex-col gap-2 border-line border-t pt-3">
+            <FieldGroup legend={postTitle(post, t)} least={130}>
+              {(["valid", "void"] as const).map((field) => (
+                <VotesField
+                  key={field}
+                  name={`posts.${at}.${field}`}
+                  label={t(`field.${field}`)}
+                  defaultValue={typed?.[field]}
+                />
+              ))}
+            </FieldGroup>
+            {post.candidates.map((name, place) => (
+              <div key={name} className="grid grid-cols-4 items-end gap-2">
+                <strong className="py-1.5">{name}</strong>
+                {(["for", "against", "abstain"] as const).map((field) => (
+                  <VotesField
+                    key={field}
+                    name={`posts.${at}.candidates.${place}.${field}`}
+                    label={t(`field.${field}`)}
+                    hideLabel={place > 0}
+                    aria-label={`${name} ${t(`field.${field}`)}`}
+                    defaultValue={typed?.candidates[name]?.[field]}
+                  />
+                ))}
+              </div>
+            ))}
+            <TextAreaField
+              name={`posts.${at}.others`}
+              data-lines
+              rows={2}
+              label={t("ballot.other")}
+              hint={t("sheet.othersHint")}
+              defaultValue={Object.entries(typed?.others ?? {})
+                .map((line) => line.join(" "))
+                .join("\n")}
+            />
+          </div>
+        )
+      })}
+    </>
+  )
+}

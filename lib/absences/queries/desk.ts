@@ -1,0 +1,45 @@
+import { z } from "zod"
+import { namedPeople } from "@/lib/attendance/queries/desk"
+import { mayRunEvent } from "@/lib/events/policy"
+import { eventFor } from "@/lib/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { UnreadableRecord } from "@/lib/kernel/frozen"
+import { dayOf } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
+import { fiveYearsBefore, proposeFor } from "../rules/propose"
+import { chosenRuleSets } from "../rules/shipped"
+import { DECISION_OUTCOMES } from "../schema/asks"
+import type { AbsenceProposal } from "../schema/record"
+import { ABSENCE_ACTIONS } from "../schema/rule-set"
+import { attendanceOf } from "./records"
+
+/**
+ * The attendance of an event's people over the term, what its rules propose (gravest first), and what was decided (newest
+ * first). `only`: of one participation. Null unless the actor runs the event, and when there is no such person.
+ */
+export async function absencesFor(actor: Actor, eventId: string, now: Date, only?: string) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const { event } = access
+  const people = (await namedPeople(eventId)).filter(({ id }) => (only ?? id) === id)
+  if (only !== undefined && people.length === 0) return null
+  const personIds = people.map(({ personId }) => personId)
+  const today = dayOf(now, event.zone)
+  const termFrom = event.settings.absences.termFrom || fiveYearsBefore(today)
+  const [records, rows] = await Promise.all([
+    attendanceOf(personIds, termFrom, now),
+    db().absenceDecision.findMany({ where: { personId: { in: personIds } }, orderBy: { id: "desc" } }),
+  ])
+  const decisions = rows.map((row) => ({ ...row, outcome: z.enum(DECISION_OUTCOMES).parse(row.outcome) }))
+  const sets = chosenRuleSets(event.settings.absences)
+  if (!sets.ok) throw new UnreadableRecord({ code: "record_damaged", at: "absences.ownRules" })
+  const gravity = ({ rule }: AbsenceProposal): number => ABSENCE_ACTIONS.indexOf(rule.action)
+  const proposals = proposeFor(records, sets.value, today, termFrom)
+    .sort((a, b) => gravity(b) - gravity(a))
+    .map((proposal) => ({
+      ...proposal,
+      decision: decisions.find((one) => one.personId === proposal.person && one.proposalKey === proposal.key),
+    }))
+  return { event, today, people, records, proposals, decisions }
+}
+export type AbsenceDesk = NonNullable<Awaited<ReturnType<typeof absencesFor>>>

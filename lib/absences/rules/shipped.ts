@@ -1,0 +1,126 @@
+import type { z } from "zod"
+import type { AbsenceSettings } from "@/lib/events/schema/attendance"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { OCCASIONS } from "../schema/record"
+import { type AbsenceRule, type AbsenceRuleSet, absenceRuleSet } from "../schema/rule-set"
+
+const byLaw: AbsenceRule = {
+  id: "twice",
+  categories: ["session"],
+  counts: "unapproved",
+  window: "term",
+  times: 2,
+  action: "end",
+}
+const ofMembers = (
+  id: string,
+  counts: AbsenceRule["counts"],
+  window: AbsenceRule["window"],
+  times: number,
+  action: AbsenceRule["action"],
+): AbsenceRule => ({ id, categories: ["committee"], counts, window, times, action })
+/** For places whose rules say what is an absence but not what follows: it is brought up, with the mildest action. */
+const anyAbsence: AbsenceRule = {
+  id: "absent",
+  categories: [...OCCASIONS],
+  counts: "unapproved",
+  window: "year",
+  times: 1,
+  action: "explain",
+}
+
+/** As the handbook reports them (§3.8). An office checks them against the text in force before it relies on one. */
+const SETS: z.input<typeof absenceRuleSet>[] = [
+  { id: "law", source: "《代表法》第六十二条第（三）项", rules: [byLaw] },
+  {
+    id: "nangong",
+    source: "南宫市人大常委会委员无故不到会劝退办法",
+    rules: [
+      ofMembers("in-a-row", "unapproved", "row", 2, "advise"),
+      ofMembers("in-a-year", "unapproved", "year", 3, "advise"),
+    ],
+  },
+  {
+    id: "guizhou",
+    source: "《贵州省人大常委会组成人员守则》（2013年）",
+    rules: [ofMembers("in-a-year", "unapproved", "year", 2, "advise")],
+  },
+  {
+    id: "xiamen",
+    source: "厦门市人大常委会组成人员出席会议的规定（2018年草案）",
+    rules: [
+      { ...ofMembers("share", "any", "year", 3, "explain"), attendedBelow: [2, 3] },
+      ofMembers("in-a-year", "unapproved", "year", 3, "criticise"),
+      ofMembers("in-a-year-resign", "unapproved", "year", 3, "advise"),
+    ],
+  },
+  {
+    id: "dongan",
+    source: "东安县人大会议请假和考勤的规定（2012年）",
+    lateAsAbsence: 2,
+    rules: [
+      { ...byLaw, id: "deputy-once", categories: ["session", "plenary"], times: 1, action: "criticise" },
+      byLaw,
+      ofMembers("member-once", "unapproved", "term", 1, "criticise"),
+      ofMembers("leave-in-a-row", "approved", "row", 2, "explain"),
+      ofMembers("leave-in-a-year", "nonMedical", "year", 3, "advise"),
+      ofMembers("member-twice", "unapproved", "term", 2, "advise"),
+    ],
+  },
+  {
+    id: "meishan",
+    source: "眉山市人大代表出席会议和参加活动的规定（2019年）",
+    asSessionAbsence: [
+      { categories: ["plenary"], times: 2 },
+      { categories: ["delegation"], times: 4 },
+    ],
+    rules: [
+      byLaw,
+      { ...byLaw, id: "leave-twice", counts: "approved", action: "advise" },
+      { id: "activities", categories: ["activity"], counts: "any", window: "term", times: 5, action: "advise" },
+    ],
+  },
+  { id: "sanya", source: "《三亚市人大常委会会议请假办法》（2021年）", leaveDays: 3, rules: [anyAbsence, byLaw] },
+  {
+    id: "yuncheng",
+    source: "运城市人大会议请假规定（2018年）",
+    validReasons: [
+      "上级",
+      "中央",
+      "省委",
+      "省政府",
+      "省人大",
+      "市领导",
+      "市委",
+      "市政府",
+      "党校",
+      "公务出",
+      "因公出国",
+      "因公出境",
+      "出访",
+      "出国考察",
+      "住院",
+      "卧床",
+      "抢险",
+      "救灾",
+    ],
+    rules: [anyAbsence, byLaw],
+  },
+]
+
+export const SHIPPED_RULE_SETS: readonly AbsenceRuleSet[] = SETS.map((set) => absenceRuleSet.parse(set))
+
+/** The rule sets that an event has chosen, and its own. Refuses `absence_rules_wrong` with the place. */
+export function chosenRuleSets({ ruleSets, ownRules }: AbsenceSettings): Outcome<AbsenceRuleSet[]> {
+  const shipped = SHIPPED_RULE_SETS.filter(({ id }) => ruleSets.includes(id))
+  if (ownRules === "") return accept(shipped)
+  try {
+    const own = absenceRuleSet.safeParse(JSON.parse(ownRules))
+    if (!own.success) return refuse({ code: "absence_rules_wrong", at: own.error.issues[0]?.path.join(".") || "/" })
+    return shipped.some(({ id }) => id === own.data.id)
+      ? refuse({ code: "absence_rules_wrong", at: "id" })
+      : accept([...shipped, own.data])
+  } catch {
+    return refuse({ code: "absence_rules_wrong", at: "/" })
+  }
+}

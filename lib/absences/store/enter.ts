@@ -1,0 +1,142 @@
+import type { z } from "zod"
+import { namedPeople } from "@/lib/attendance/queries/desk"
+import { writeAudit } from "@/lib/audit/store"
+import { mayRunEvent } from "@/lib/events/policy"
+import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
+import { inEventAs } from "@/lib/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { dayOf } from "@/lib/kernel/zoned"
+import { nameKey, splitAnnotation } from "@/lib/names/rules/normalise"
+import { groupedPeople } from "@/lib/people/queries/participants"
+import type { Tx } from "@/lib/platform/db"
+import { readTables, type SpreadsheetFile } from "@/lib/platform/xlsx"
+import { type FileRecord, readAttendance } from "../rules/read-records"
+import type { enterRecordsAsk, removeRecordAsk } from "../schema/asks"
+import type { AttendanceRecord } from "../schema/record"
+
+/** Writes records by person id. They replace those that this event entered for the same day and meeting. Returns how many. */
+async function writeRecords(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  records: readonly AttendanceRecord[],
+  now: Date,
+): Promise<Outcome<number>> {
+  const early = records.find(({ date }) => date > dayOf(now, event.zone))
+  if (early) return refuse({ code: "attendance_in_future", date: early.date })
+  await tx.$executeRaw`
+    DELETE FROM "EnteredAttendance" WHERE "eventId" = ${event.id} AND ("personId", date, meeting) IN (
+      SELECT person, date, meeting FROM jsonb_to_recordset(${JSON.stringify(records)}::jsonb) AS given (person text, date text, meeting text))`
+  const data = records.map((record) => ({
+    ...pick(record, ["date", "meeting", "category", "standing", "approved", "reason", "askedOn"]),
+    personId: record.person,
+    eventId: event.id,
+    byName: actor.name,
+  }))
+  return accept((await tx.enteredAttendance.createMany({ data, skipDuplicates: true })).count)
+}
+
+/** Enters a meeting or an activity for some people. Refusals: nobody_ticked, no_such_person, attendance_in_future, attendance_elsewhere. */
+export const enterRecords = (
+  actor: Actor,
+  { eventId, participationIds, ...fields }: z.output<typeof enterRecordsAsk>,
+  now: Date,
+) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
+    if (participationIds.length === 0) return refuse({ code: "nobody_ticked" })
+    const people = await groupedPeople(eventId, tx, participationIds)
+    if (people.length < new Set(participationIds).size) return refuse({ code: "no_such_person" })
+    const records = people.map(({ personId }) => ({
+      ...fields,
+      person: personId,
+      approved: fields.standing === "leave",
+      askedOn: "",
+    }))
+    const written = await writeRecords(tx, actor, event, records, now)
+    if (!written.ok) return written
+    if (written.value < records.length) return refuse({ code: "attendance_elsewhere" })
+    const after = { names: people.map(({ name }) => name), time: fields.date, standing: fields.standing }
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "attendance.create",
+      subject: { kind: "event", id: eventId, title: fields.meeting },
+      after,
+    })
+    return accept(null)
+  })
+
+/** `known`: rows that were entered before, in another event, and stay as they are. For the rest see `readAttendance`. */
+export type ImportedAttendance = { written: number; known: number; assumed: number; skipped: string[] }
+
+/**
+ * Takes a file of attendance, whole or not at all. Namesakes are told apart by unit or delegation. Refusals:
+ * attendance_person_unclear, attendance_in_future, and those of `readTables` and `readAttendance`.
+ */
+export async function importRecords(
+  actor: Actor,
+  eventId: string,
+  file: SpreadsheetFile,
+  now: Date,
+): Promise<Outcome<ImportedAttendance>> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return refuse({ code: "no_such_event" })
+  const tables = await readTables(file)
+  const read = tables.ok ? readAttendance(tables.value) : tables
+  if (!read.ok) return read
+  return inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
+    const byName = groupedBy(await namedPeople(eventId, tx), ({ plainName }) => nameKey(plainName))
+    const records: FileRecord[] = []
+    for (const record of read.value.records) {
+      const { person: name, unit, sheet, row } = record
+      const all = byName.get(nameKey(splitAnnotation(name).name)) ?? []
+      const [only, other] =
+        all.length === 1
+          ? all
+          : all.filter((one) =>
+              unit === ""
+                ? nameKey(one.name) === nameKey(name) && one.name !== one.plainName
+                : one.unit === unit || one.groupName.startsWith(unit),
+            )
+      if (!only || other) return refuse({ code: "attendance_person_unclear", sheet, row, name, count: all.length })
+      records.push({ ...record, person: only.personId })
+    }
+    const written = await writeRecords(tx, actor, event, records, now)
+    if (!written.ok) return written
+    const after = { file: file.name, count: written.value }
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "attendance.import",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after,
+    })
+    return accept({
+      written: written.value,
+      known: records.length - written.value,
+      assumed: records.filter((one) => one.assumed).length,
+      skipped: read.value.skipped,
+    })
+  })
+}
+
+/** Removes a record that was entered in this event. The audit log keeps it. Refuses no_such_entry. */
+export const removeRecord = (actor: Actor, { eventId, recordId: id }: z.output<typeof removeRecordAsk>) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx) => {
+    const row = await tx.enteredAttendance.findFirst({
+      where: { id, eventId },
+      include: { person: { select: { name: true } } },
+    })
+    if (!row) return refuse({ code: "no_such_entry" })
+    await tx.enteredAttendance.delete({ where: { id } })
+    const before = { title: row.meeting, time: row.date, standing: row.standing }
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "attendance.delete",
+      subject: { kind: "person", id: row.personId, title: row.person.name },
+      before,
+    })
+    return accept(null)
+  })

@@ -1,0 +1,111 @@
+import type { z } from "zod"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { mayKeepDoor } from "../policy"
+import { readLog } from "../queries/log"
+import { placesInRoll } from "../rules/feed"
+import { replay, takesBack } from "../rules/fold"
+import { timeAtMeeting } from "../rules/roll"
+import type { callAsk, closeRegisterAsk, enterAsk, voidAsk } from "../schema/asks"
+import type { Roll } from "../schema/register"
+import { appendEntries, type NewEntry } from "./append"
+import { inRegister } from "./open"
+
+const writer = (actor: Actor) => ({ id: actorId(actor), name: actor.name })
+
+const namesIn = (roll: Roll, ids: readonly string[]): string[] =>
+  ids.flatMap((id) => roll.people[placesInRoll(roll).get(id) ?? -1]?.name ?? [])
+
+/**
+ * 补签 and corrections: adds ways in or out in the actor's name, with a reason. A time that has not come yet is taken as now, or
+ * it would undo what happens until then. Refuses nobody_ticked, no_such_person, and as `inRegister`.
+ */
+export const enterAttendance = (actor: Actor, ask: z.output<typeof enterAsk>, now: Date) =>
+  inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
+    const { participationIds, kind, way, time, reason } = ask
+    const names = namesIn(roll, participationIds)
+    if (names.length < participationIds.length) return refuse({ code: "no_such_person" })
+    if (names.length === 0) return refuse({ code: "nobody_ticked" })
+    const at = Math.min(timeAtMeeting(roll, time), now.getTime())
+    await appendEntries(
+      tx,
+      ask,
+      participationIds.map((participationId) => ({ participationId, kind, way, at, note: reason })),
+      writer(actor),
+      now,
+    )
+    await audit("register.enter", { names, time, reason })
+    return accept(null)
+  })
+
+/** Takes back one entry, or all, by further entries with a reason. Refuses no_such_entry, register_closed, and as `inRegister`. */
+export const voidEntries = (actor: Actor, ask: z.output<typeof voidAsk>, now: Date) =>
+  inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
+    if (ask.nonce === null && roll.endedAt !== null) return refuse({ code: "register_closed" })
+    const { entries } = await readLog(ask.meetingId, 0, tx)
+    const gone = new Set(entries.map(({ voids }) => voids))
+    const wrong = entries.filter(
+      (entry) => !takesBack(entry) && !gone.has(entry.nonce) && (ask.nonce ?? entry.nonce) === entry.nonce,
+    )
+    if (wrong.length === 0) return refuse({ code: "no_such_entry" })
+    const voids = wrong.map(
+      ({ participationId, nonce }): NewEntry => ({
+        participationId,
+        voids: nonce,
+        kind: "VOID",
+        way: "correction",
+        at: now.getTime(),
+        note: ask.reason,
+      }),
+    )
+    await appendEntries(tx, ask, voids, writer(actor), now)
+    await audit("register.void", {
+      names: namesIn(
+        roll,
+        wrong.map((entry) => entry.participationId),
+      ),
+      reason: ask.reason,
+    })
+    return accept(null)
+  })
+
+/** Notes what came of calling somebody. Asking for leave on the phone is not leave. Refuses no_such_person, and as `inRegister`. */
+export const noteCall = (actor: Actor, { participationId, kind, ...ask }: z.output<typeof callAsk>, now: Date) =>
+  inRegister(
+    actor,
+    ask,
+    now,
+    async ({ tx, roll }) => {
+      if (!placesInRoll(roll).has(participationId)) return refuse({ code: "no_such_person" })
+      await appendEntries(tx, ask, [{ participationId, kind, way: "call", at: now.getTime() }], writer(actor), now)
+      return accept(null)
+    },
+    mayKeepDoor,
+  )
+
+/**
+ * 散会: ends the meeting at a time, keeps who had to attend, and lets it count in people's records. Entries that arrive later
+ * still count. Without a time the register is open again. Refuses ends_before_start, register_empty, and as `inRegister`.
+ */
+export const closeRegister = (actor: Actor, ask: z.output<typeof closeRegisterAsk>, now: Date) =>
+  inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
+    const { meetingId, time } = ask
+    const endedAt = time === null ? null : new Date(timeAtMeeting(roll, time))
+    if (endedAt && endedAt.getTime() <= roll.startsAt) return refuse({ code: "ends_before_start" })
+    const { entries } = await readLog(meetingId, 0, tx)
+    // A meeting at which nobody kept the door would make everybody absent.
+    if (endedAt && ![...replay(entries).values()].some(({ arrived }) => arrived))
+      return refuse({ code: "register_empty" })
+    const memberIds = roll.people.flatMap(({ id, member }) => (endedAt && member ? id : []))
+    const data = {
+      endedAt,
+      memberIds,
+      versionNumber: endedAt && roll.version,
+      startsAt: new Date(roll.startsAt),
+      title: roll.title,
+      kind: roll.kind,
+    }
+    await tx.register.updateMany({ where: { meetingId }, data })
+    await audit(endedAt ? "register.close" : "register.reopen", { time })
+    return accept(null)
+  })

@@ -1,0 +1,27 @@
+import type { ReportPaper, ReportTable } from "../schema/report"
+
+/** A table from its columns, each a heading with its width. */
+export const reportTable = (
+  title: string,
+  columns: readonly (readonly [header: string, width: number])[],
+  rows: ReportTable["rows"],
+  { handwritten = false } = {},
+): ReportTable => ({
+  kind: "table",
+  title,
+  columns: columns.map(([header, width]) => ({ header, width })),
+  rows,
+  handwritten,
+})
+
+/** The tables of a report as sheets of a workbook. */
+export const reportSheets = ({ title, blocks }: ReportPaper) =>
+  blocks.flatMap((block) =>
+    block.kind === "table"
+      ? {
+          name: block.title || title,
+          columns: block.columns.map(({ header, width }) => ({ header, width: width * 2 })),
+          rows: block.rows,
+        }
+      : [],
+  )

@@ -1,0 +1,50 @@
+import { z } from "zod"
+
+export type ReportTable = {
+  readonly kind: "table"
+  readonly title: string
+  /** `width`: its part of the page's width, in about characters. */
+  readonly columns: readonly { readonly header: string; readonly width: number }[]
+  readonly rows: readonly (readonly (string | number)[])[]
+  /** Rows are high enough to be written in by hand. */
+  readonly handwritten?: boolean
+}
+
+/** A hall in seat units, with a label on each seat, named places, and ways that end in an arrow. */
+export type ReportMap = {
+  readonly kind: "map"
+  readonly width: number
+  readonly height: number
+  readonly seats: readonly { readonly x: number; readonly y: number; readonly label: string; readonly tone: number }[]
+  readonly places: readonly { readonly x: number; readonly y: number; readonly label: string }[]
+  readonly ways: readonly (readonly (readonly [x: number, y: number])[])[]
+}
+
+export type ReportBlock =
+  /** `aloud`: large, to be read out. `page`: a heading on a new page. */
+  | { readonly kind: "heading" | "text" | "aloud" | "page"; readonly text: string }
+  | { readonly kind: "facts"; readonly rows: readonly (readonly [label: string, value: string])[] }
+  | { readonly kind: "signatures"; readonly labels: readonly string[] }
+  /** Cards to cut apart; `qr` is SVG. */
+  | {
+      readonly kind: "badges"
+      readonly event: string
+      readonly badges: readonly Readonly<Record<"title" | "name" | "line" | "qr" | "code", string>>[]
+    }
+  | ReportTable
+  | ReportMap
+
+/** A paper of sentences, tables and signatures (templates/report.typ). As a workbook it has one sheet for each table. */
+export type ReportPaper = {
+  readonly title: string
+  readonly subtitle: string
+  readonly blocks: readonly ReportBlock[]
+  readonly size?: "a4" | "a5"
+  readonly landscape?: boolean
+  /** Colour of the paper, as hex. */
+  readonly ground?: string
+  /** A word across every page: 票样, 已作废. */
+  readonly mark?: string
+}
+
+export const reportFormat = z.enum(["pdf", "xlsx"]).default("pdf")

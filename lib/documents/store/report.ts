@@ -1,0 +1,62 @@
+import { recordHandOut } from "@/lib/audit/store"
+import { mayTakeFiles } from "@/lib/events/policy"
+import type { EventHead } from "@/lib/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Locale, languageOf } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { momentLabel } from "@/lib/kernel/zoned"
+import { aside } from "@/lib/platform/aside"
+import { wordsFor } from "@/lib/platform/messages"
+import { reportSheets } from "../rules/report"
+import type { DocumentHead } from "../schema"
+import type { ReportPaper } from "../schema/report"
+import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "./print"
+
+export type PrintMoment = { readonly now: Date; readonly locale: Locale }
+
+type Given = {
+  readonly report: ReportPaper
+  readonly format?: "pdf" | "xlsx"
+  /** Participation ids of those it names. */
+  readonly people: readonly string[]
+  /** The published version it rests on. */
+  readonly version?: number
+}
+
+/** Makes the file of a report and records who took it. Refuses `no_files`; callers check who may see its contents. */
+export async function handOutReport(
+  actor: UserActor,
+  event: Pick<EventHead, "id" | "zone">,
+  { report, format = "pdf", people, version }: Given,
+  { now, locale }: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  const t = wordsFor(locale, "documents")
+  const { title, subtitle, mark = "" } = report
+  const printed = t("printed", { time: momentLabel(now, event.zone, locale) })
+  const head: DocumentHead = {
+    lang: languageOf(locale),
+    title,
+    subtitle,
+    author: actor.name,
+    draft: mark,
+    stamp: version ? `${t("version", { number: version })} · ${printed}` : printed,
+    page: t("page", { page: "{page}", pages: "{pages}" }),
+  }
+  const sheets = reportSheets(report)
+  if (format === "xlsx" && sheets.length === 0) return refuse({ code: "no_such_format" })
+  const bytes =
+    format === "xlsx"
+      ? await aside("writeWorkbook", sheets, { title, author: actor.name })
+      : await aside("renderPdf", "report", { ...report, head }, { tags: false })
+  const subject = { kind: "document", id: event.id, title }
+  await recordHandOut(actor, {
+    eventId: event.id,
+    action: "document.print",
+    subject,
+    people,
+    version: version ?? null,
+    facts: { format },
+  })
+  return accept({ bytes, fileName: `${title}.${format}`, contentType: CONTENT_TYPES[format] })
+}

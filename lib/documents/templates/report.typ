@@ -1,0 +1,77 @@
+#import "page.typ": *
+// The blocks of lib/documents/schema/report.ts.
+#let subhead(words) = block(above: 16pt, below: 8pt, sticky: true, text(size: 12pt, weight: "bold", words))
+
+#let rows-of(part) = {
+  if part.title != "" { subhead(part.title) }
+  let tall = part.at("handwritten", default: false)
+  let counts = range(part.columns.len()).map(x => part.rows.any(row => type(row.at(x)) != str))
+  set text(size: 9.5pt)
+  table(
+    columns: part.columns.map(column => column.width * 1fr),
+    inset: (x, y) => (x: 4pt, y: if tall and y > 0 { 10pt } else { 5pt }),
+    stroke: hair,
+    fill: (x, y) => if y == 0 { rgb("#0000000d") },
+    align: (x, y) => horizon + if counts.at(x) { center } else { left },
+    table.header(..part.columns.map(column => text(weight: "bold", column.header))),
+    ..part.rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { str(value) })),
+  )
+}
+
+#let tones = ("#f3d6d2", "#d5e3ef", "#d7e8dc", "#f3e4c2", "#e3daec", "#e2ded6")
+#let hall(part) = layout(room => {
+  let unit = calc.min(room.width / part.width, 150mm / part.height, 8mm)
+  let at(x, y, body) = place(top + left, dx: x * unit - 20mm, dy: y * unit - 5mm, box(width: 40mm, height: 10mm, align(center + horizon, body)))
+  align(center, box(width: part.width * unit, height: part.height * unit, {
+    for seat in part.seats {
+      at(seat.x, seat.y, box(width: 0.82 * unit, height: 0.82 * unit, fill: rgb(tones.at(calc.rem(seat.tone, tones.len()))), text(size: 0.55 * unit, seat.label)))
+    }
+    for way in part.ways {
+      for (from, to) in way.windows(2) {
+        place(top + left, line(start: from.map(n => n * unit), end: to.map(n => n * unit), stroke: 0.8pt + seal))
+      }
+      let (from, to) = way.slice(-2)
+      at(..to, rotate(calc.atan2(to.at(0) - from.at(0), to.at(1) - from.at(1)), polygon(fill: seal, (0pt, 0pt), (6pt, 2.5pt), (0pt, 5pt))))
+    }
+    for spot in part.places { at(spot.x, spot.y, box(fill: white, stroke: 0.6pt + ink, inset: 2pt, text(size: 7pt, spot.label))) }
+  }))
+})
+
+#let badge(event, card) = box(width: 86mm, height: 56mm, inset: 4mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
+  place(top + left, text(size: 8pt, fill: soft, event))
+  align(horizon, grid(
+    columns: (1fr, 28mm),
+    column-gutter: 4mm,
+    stack(
+      spacing: 4mm,
+      text(size: 12pt, weight: "bold", fill: seal, card.title),
+      text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)),
+      text(size: 9pt, card.line),
+    ),
+    align(center, stack(spacing: 2.5mm, image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code))),
+  ))
+})
+
+#let draw(data) = {
+  let size = data.at("size", default: "a4")
+  show: sheet.with(data.head, paper: size, flipped: data.at("landscape", default: false), margin: (x: if size == "a5" { 10mm } else { 18mm }, top: 16mm, bottom: 18mm))
+  set page(fill: rgb(data.ground)) if "ground" in data
+  set text(features: ("pwid",)) if data.head.lang != "zh"
+  title-block(data.head)
+  v(6pt)
+  for part in data.blocks {
+    if part.kind == "heading" { subhead(part.text) }
+    if part.kind == "page" { pagebreak(weak: true) + subhead(part.text) }
+    if part.kind == "text" { block(par(leading: 0.8em, text(size: 11pt, part.text))) }
+    if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, size: 18pt, par(leading: 0.9em, part.text))) }
+    if part.kind == "facts" {
+      grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, value))).flatten())
+    }
+    if part.kind == "signatures" {
+      block(above: 14mm, breakable: false, grid(columns: (1fr, 1fr), column-gutter: 10mm, row-gutter: 12mm, ..part.labels.map(label => label + h(4pt) + box(width: 1fr, line(length: 100%, stroke: 0.5pt + ink)))))
+    }
+    if part.kind == "badges" { grid(columns: 2, ..part.badges.map(card => badge(part.event, card))) }
+    if part.kind == "table" { rows-of(part) }
+    if part.kind == "map" { hall(part) }
+  }
+}

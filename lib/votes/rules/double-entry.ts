@@ -1,0 +1,103 @@
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { normaliseDigits, normaliseName } from "@/lib/names/rules/normalise"
+import type { BoxCount, PostCount } from "../schema/count"
+import type { ElectionPost, KeptElection, TypedSheet } from "../schema/election"
+import { boxIdsOf } from "./boxes"
+import { nextRoundOf } from "./candidates"
+import { boxFaults, countBallots, faultRefusal, sumOf } from "./count"
+
+/** A typed sheet under the names of posts and candidates. Refuses write_in_unreadable, and the first fault of its sums. */
+export function readTypedSheet(
+  { boxId, returned, posts: typed }: TypedSheet,
+  posts: readonly ElectionPost[],
+): Outcome<BoxCount> {
+  const counts: [string, PostCount][] = []
+  for (const [at, post] of posts.entries()) {
+    const figures = typed[at]
+    if (!figures) continue
+    const others = new Map<string, number>()
+    for (const line of figures.others) {
+      const [, written, votes] = /^(\D+?)[\s:：，,]*(\d{1,5})票?$/.exec(normaliseDigits(line)) ?? []
+      if (!written || others.has(normaliseName(written))) return refuse({ code: "write_in_unreadable", line })
+      others.set(normaliseName(written), Number(votes))
+    }
+    const candidates = Object.fromEntries(
+      figures.candidates.map((marks, place) => [post.candidates[place] ?? "", marks]),
+    )
+    counts.push([post.id, { ...figures, candidates, others: Object.fromEntries(others) }])
+  }
+  const box = { id: boxId, returned, posts: Object.fromEntries(counts) }
+  const [fault] = boxFaults(box, posts)
+  return fault ? refuse(faultRefusal(fault)) : accept(box)
+}
+
+type Field = { post: string; name: string; field: "returned" | "valid" | "void" | "for" | "against" | "abstain" }
+
+function fieldsOf({ returned, posts }: BoxCount): Map<string, Field & { value: number }> {
+  const all: (Field & { value: number })[] = [{ post: "", name: "", field: "returned", value: returned }]
+  for (const [post, counted] of Object.entries(posts)) {
+    for (const field of ["valid", "void"] as const) all.push({ post, name: "", field, value: counted[field] })
+    for (const [name, marks] of Object.entries(counted.candidates))
+      for (const field of ["for", "against", "abstain"] as const) all.push({ post, name, field, value: marks[field] })
+    for (const [name, value] of Object.entries(counted.others)) all.push({ post, name, field: "for", value })
+  }
+  return new Map(all.map((one) => [JSON.stringify([one.post, one.name, one.field]), one]))
+}
+
+/** The fields in which two typings differ, without their values: each typist has to look at the paper again. */
+function differingFields(first: BoxCount, second: BoxCount): Field[] {
+  const a = fieldsOf(first)
+  const b = fieldsOf(second)
+  return [...new Map([...a, ...b])].flatMap(([key, { value: _, ...field }]) =>
+    (a.get(key)?.value ?? 0) === (b.get(key)?.value ?? 0) ? [] : field,
+  )
+}
+
+/** How far each box has come. A box is `agreed` when two people have typed the same. */
+export const boxStates = ({ setup, sheets }: KeptElection) =>
+  boxIdsOf(setup).map((id) => {
+    const own = sheets.filter(({ figures }) => figures.id === id)
+    const [first, second] = own
+    const differences = first && second ? differingFields(first.figures, second.figures) : []
+    const state: "empty" | "once" | "different" | "agreed" = !first
+      ? "empty"
+      : !second
+        ? "once"
+        : differences.length > 0
+          ? "different"
+          : "agreed"
+    return { id, state, sheets: own, differences }
+  })
+
+/** The count of an election; null until all its boxes are agreed. */
+export function electionCount(election: KeptElection) {
+  const states = boxStates(election)
+  if (!election.figures || states.some(({ state }) => state !== "agreed")) return null
+  const { tally, quorum } = election.figures
+  const boxes = states.flatMap(({ sheets }) => sheets[0]?.figures ?? [])
+  const given = {
+    members: tally.due,
+    present: tally.inside,
+    issued: tally.inside,
+    quorum: quorum?.share ?? null,
+    posts: election.setup.posts,
+    boxes,
+  }
+  const { posts, faults } = countBallots(given)
+  const results = election.setup.posts.flatMap((post) =>
+    posts.filter(({ id }) => id === post.id).map((result) => ({ post, result })),
+  )
+  return { ...given, returned: sumOf(boxes.map(({ returned }) => returned)), faults, results }
+}
+export type ElectionCount = NonNullable<ReturnType<typeof electionCount>>
+
+/** The posts of the next round: all of them after an annulled one. None while this round is under way. */
+export function postsToFollow(election: KeptElection): ElectionPost[] {
+  if (election.state === "annulled") return election.setup.posts
+  const counted = election.state === "announced" ? electionCount(election) : null
+  return counted?.results.flatMap(({ post, result }) => nextRoundOf(post, result) ?? []) ?? []
+}
+
+/** Two people type a box. Each may correct their own typing until the two agree. */
+export const mayTypeBox = ({ state, sheets }: ReturnType<typeof boxStates>[number], userId: string): boolean =>
+  state !== "agreed" && sheets.filter(({ typistId }) => typistId !== userId).length < 2

@@ -1,0 +1,99 @@
+import type { z } from "zod"
+import { rollSubtitle } from "@/lib/attendance/rules/papers"
+import { neededFor } from "@/lib/attendance/rules/quorum"
+import { chairSentence } from "@/lib/attendance/rules/tally"
+import type { ReportPaper } from "@/lib/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { momentLabel } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import { type Voting, votingFor } from "../queries"
+import { electionCount } from "../rules/double-entry"
+import {
+  announcementBlocks,
+  BALLOT_GROUNDS,
+  ballotBlocks,
+  resultBlocks,
+  routeBlocks,
+  sheetBlocks,
+  type VoteWords,
+} from "../rules/papers"
+import { voteSentence } from "../rules/vote"
+import type { votePaperAsk } from "../schema/vote"
+
+type Ask = z.output<typeof votePaperAsk>
+type Content = Omit<ReportPaper, "subtitle">
+
+function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords): Content | null {
+  const vote = votes.find((one) => one.id === id)
+  if (!vote) return null
+  const { figures, counted } = vote
+  const attendance = wordsFor(locale, "attendance")
+  const rows = [
+    [t("vote.present"), chairSentence(counted.figures, attendance)],
+    [t("vote.method"), t(`method.${figures.method}`)],
+    [
+      t("vote.share"),
+      t("vote.needed", {
+        share: attendance(`share.${figures.share}`),
+        needed: neededFor(figures.share, counted.figures.tally.due),
+      }),
+    ],
+    [t("vote.entered"), `${vote.byName} · ${momentLabel(vote.at, roll.zone, locale)}`],
+  ] as const
+  return {
+    title: t("paper.vote"),
+    mark: vote.annulledFor && t("state.annulled"),
+    blocks: [
+      { kind: "aloud", text: voteSentence(figures, counted.figures.tally, t) },
+      { kind: "facts", rows },
+      { kind: "signatures", labels: [t("counters"), attendance("paper.signSecretary")] },
+    ],
+  }
+}
+
+function electionPaper({ elections, blocks }: Voting, { id, paper }: Ask, words: VoteWords): Content | null {
+  const { t } = words
+  const election = elections.find((one) => one.id === id)
+  if (!election) return null
+  const { state, colour } = election
+  const head = {
+    title: `${election.title} · ${t(`paper.${paper}`)}`,
+    mark: state === "annulled" || state === "draft" ? t(`state.${state}`) : "",
+  }
+  if (paper === "ballot")
+    return { ...head, mark: t("ballot.sample"), ground: BALLOT_GROUNDS[colour], blocks: ballotBlocks(election, words) }
+  if (paper === "sheets") return { ...head, blocks: sheetBlocks(election, words) }
+  if (paper === "route") return { ...head, blocks: routeBlocks(election, blocks, words) }
+  const counted = electionCount(election)
+  if (!counted || counted.faults.length > 0) return null
+  if (paper === "result") return { ...head, blocks: resultBlocks(election, counted, words) }
+  return state === "announced" ? { ...head, blocks: announcementBlocks(counted, words) } : null
+}
+
+/** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
+export async function printVoting(
+  actor: UserActor,
+  ask: Ask,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const voting = await votingFor(actor, { eventId: ask.eventId, meetingId: ask.meeting }, when.now)
+  if (!voting) return refuse({ code: "no_such_event" })
+  const { event, roll } = voting
+  const words = { t: wordsFor(when.locale, "votes"), locale: when.locale }
+  const content = ask.paper === "vote" ? votePaper(voting, ask.id, words) : electionPaper(voting, ask, words)
+  if (!content) return refuse({ code: "nothing_to_print" })
+  const setup = voting.elections.find(({ id }) => id === ask.id)?.setup
+  const named = new Set(
+    setup && [...setup.tellers, ...setup.counters, ...setup.posts.flatMap(({ candidates }) => candidates)],
+  )
+  const people = roll.people.flatMap(({ id, name }) => (named.has(name) ? id : []))
+  return handOutReport(
+    actor,
+    event,
+    { report: { ...content, subtitle: rollSubtitle(roll, when.locale) }, people, version: roll.version },
+    when,
+  )
+}

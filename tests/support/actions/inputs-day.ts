@@ -1,0 +1,85 @@
+import type { Trial } from "./inputs"
+import { WORLD } from "./world"
+
+const { eventId, meetingId, personId: participationId } = WORLD
+const meeting = { eventId, meetingId }
+const election = { ...meeting, electionId: "none" }
+const reason = "登记有误"
+const posts = [{ id: "副主任", office: "vice", round: "first", seats: 1, candidates: ["人员甲", "人员乙"] }]
+
+/** The seeded event is not published; tests/store/attendance has one that is. */
+const unpublished = (input: object, allowedFor?: Trial["allowedFor"]): Trial => ({
+  input,
+  allowedFor,
+  mayRefuse: ["meeting_not_published"],
+})
+
+export const dayInputs: Record<string, Trial> = {
+  addDeviceAction: unpublished({ eventId, name: "一号机", door: "东门", meetingIds: [meetingId] }),
+  ownDeviceAction: unpublished({ ...meeting, door: "东门" }, ["door"]),
+  endDeviceAction: { input: { eventId, deviceId: "none" }, mayRefuse: ["no_such_device"] },
+  bindCardAction: { input: { eventId, participationId, card: "00123456" } },
+  enterAttendanceAction: unpublished({
+    ...meeting,
+    participationIds: [participationId],
+    kind: "IN",
+    way: "paper",
+    time: "08:20",
+    reason,
+  }),
+  voidEntriesAction: unpublished({ ...meeting, nonce: null, reason }),
+  noteCallAction: unpublished({ ...meeting, participationId, kind: "ON_WAY" }, ["door"]),
+  countHeadsAction: unpublished({ ...meeting, purpose: "opening" }),
+  closeRegisterAction: unpublished({ ...meeting, time: "10:30" }),
+  attendanceSettingsAction: { input: { eventId, settings: { lateMinutes: 10 } } },
+  addMandateAction: {
+    input: { eventId, participationId, cause: "resigned", day: "2027-01-12", time: "00:00", basis: "公告" },
+  },
+  removeMandateAction: { input: { eventId, changeId: "none" }, mayRefuse: ["no_such_entry"] },
+
+  recordVoteAction: unpublished({
+    ...meeting,
+    title: "议程",
+    method: "hands",
+    share: "moreThanHalf",
+    yes: 3,
+    no: 0,
+    abstain: 0,
+  }),
+  annulVoteAction: unpublished({ ...meeting, voteId: "none", reason }),
+  saveElectionAction: unpublished({ ...meeting, electionId: null, title: "选举", colour: "pink", setup: { posts } }),
+  approveElectionAction: unpublished(election),
+  issueBallotsAction: unpublished({ ...election, issued: 3 }),
+  typeSheetAction: unpublished({ ...election, boxId: "1", returned: 3, posts: [] }, ["checker"]),
+  recountBoxAction: unpublished({ ...election, boxId: "1" }),
+  announceElectionAction: unpublished(election),
+  annulElectionAction: unpublished({ ...election, reason }),
+  followElectionAction: unpublished(election),
+
+  importRecordsAction: {
+    input: { eventId, file: new File(["姓名,日期,会议,到会\n人员甲,2025-03-01,视察,出席"], "考勤.csv") },
+  },
+  enterRecordsAction: {
+    input: {
+      eventId,
+      participationIds: [participationId],
+      date: "2025-03-01",
+      meeting: "视察",
+      category: "activity",
+      standing: "present",
+    },
+  },
+  removeRecordAction: { input: { eventId, recordId: "none" }, mayRefuse: ["no_such_entry"] },
+  decideAbsenceAction: {
+    input: {
+      eventId,
+      participationId,
+      proposalKey: "none",
+      statement: "因病",
+      outcome: "pending",
+      decidedOn: "2025-03-01",
+    },
+    mayRefuse: ["no_such_finding"],
+  },
+  absenceSettingsAction: { input: { eventId, settings: { ruleSets: ["nangong"] } } },
+}
