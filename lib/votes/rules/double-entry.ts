@@ -17,7 +17,7 @@ export function readTypedSheet(
     if (!figures) continue
     const others = new Map<string, number>()
     for (const line of figures.others) {
-      const [, written, votes] = /^(\D+?)[\s:：，,]*(\d{1,5})票?$/.exec(normaliseDigits(line)) ?? []
+      const [, written, votes] = /^(\D*[^\d\s:：，,])[\s:：，,]*(\d{1,5})票?$/.exec(normaliseDigits(line)) ?? []
       if (!written || others.has(normaliseName(written))) return refuse({ code: "write_in_unreadable", line })
       others.set(normaliseName(written), Number(votes))
     }

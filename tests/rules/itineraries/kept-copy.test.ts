@@ -70,7 +70,7 @@ beforeEach(async () => {
 })
 
 test("after one visit the page can be read without a connection, marked as a copy", async () => {
-  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/hall/v1/h/0`])
+  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/hall/v1/h/0`, `${HOME}/check-in`])
   expect(await own.open(HOME)).not.toContain("data-kept")
   own.server.answers = false
   expect(await own.open(`${HOME}?said=answered`)).toMatch(/^<html data-kept lang="zh-CN">/)
@@ -90,7 +90,7 @@ test("the plan of a seat is kept once seen, and dropped with the version it belo
   expect(await own.open(`${HOME}/seat/m1`)).toContain("/seat/m1")
   Object.assign(own.server, { answers: true, version: 2 })
   await own.open(HOME)
-  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/hall/v2/h/0`])
+  expect([...own.kept.keys()]).toEqual([HOME, "/own/1/page.css", `${HOME}/check-in`, `${HOME}/hall/v2/h/0`])
 })
 
 test("an answer renews the copy; a withdrawn link leaves none", async () => {

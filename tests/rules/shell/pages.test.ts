@@ -3,16 +3,33 @@ import { eventActionsOf, eventPagesOf, officePagesOf } from "@/components/shell/
 import type { Role, UserActor } from "@/lib/kernel/actor"
 
 const as = (role: Role): UserActor => ({ kind: "user", id: "1", name: "甲", role })
-const ALL = ["overview", "people", "schedule", "seating", "tasks", "publish", "notices", "print", "settings", "change"]
+const ALL = [
+  "overview",
+  "people",
+  "schedule",
+  "seating",
+  "tasks",
+  "publish",
+  "notices",
+  "print",
+  "settings",
+  "change",
+  "attendance",
+  "absences",
+]
 
 describe("everybody sees the pages that are their business", () => {
   it.each([
     ["ADMINISTRATOR", [], ALL],
     ["ORGANISER", [], ALL],
-    ["CHECKER", [], ALL.filter((page) => page !== "settings" && page !== "change")],
-    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print"]],
-    ["CLERK", ["people", "notices"], ["overview", "people", "schedule", "tasks", "publish", "notices", "print"]],
-    ["DOOR", [], ["overview", "people", "schedule", "seating"]],
+    ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences"].includes(page))],
+    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance"]],
+    [
+      "CLERK",
+      ["people", "notices"],
+      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance"],
+    ],
+    ["DOOR", [], ["overview", "people", "schedule", "seating", "attendance"]],
   ] as const)("%s in charge of %j", (role, areas, pages) => {
     expect(eventPagesOf(as(role), { areas }).toSorted()).toEqual(pages.toSorted())
   })
