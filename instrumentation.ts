@@ -22,6 +22,8 @@ export async function register(): Promise<void> {
     const { clock } = await import("./lib/platform/clock")
     const { purgeOutbox } = await import("./lib/notices/store/outbox")
     repeat("outbox_purge", 3_600_000, async () => void (await purgeOutbox(clock.now())))
+    const { remindOfTasks } = await import("./lib/tasks/store/remind")
+    repeat("task_reminders", 300_000, async () => void (await remindOfTasks(clock.now())))
     const { startFreeingRooms } = await import("./lib/platform/free-rooms-pump")
     const { freeUnusedRooms } = await import("./lib/bookings/store/free-unused")
     startFreeingRooms(freeUnusedRooms)

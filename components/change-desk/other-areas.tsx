@@ -52,6 +52,9 @@ export function OtherAreas({ lines, subject, what, standIn, zone, raisesTasks, o
         <Area title={t("areas.tasks")}>
           {moves ? <CardTasks lines={cardTasks} zone={zone} raised={raisesTasks} onRaise={onRaiseTasks} /> : null}
           {deadlines > 0 ? <p className="m-0">{t("deadlines", { count: deadlines })}</p> : null}
+          {lines.deadlineOwners.length > 0 ? (
+            <p className="m-0">{t("deadlineOwners", { names: list(lines.deadlineOwners) })}</p>
+          ) : null}
           {tasks.length > 0 ? (
             <p className="m-0 text-amber">
               ▲{" "}

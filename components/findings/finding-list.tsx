@@ -2,6 +2,7 @@ import { useTranslations } from "next-intl"
 import { SeverityBadge } from "@/components/severity/severity-badge"
 import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
+import { byCause } from "@/lib/findings/rules/groups"
 import { mendPath } from "@/lib/findings/rules/mend-path"
 import type { Cure, Finding } from "@/lib/findings/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -31,7 +32,8 @@ export function FindingList({ event, lines, editable = false, explained = false,
   const seen = new Set<string>()
   return (
     <ul className="m-0 list-none p-0">
-      {lines.map((line) => {
+      {byCause(lines, ({ finding }) => finding).map(([line, ...alike]) => {
+        if (!line) return null
         const { code, key } = line.finding
         const isFirst = !seen.has(code)
         seen.add(code)
@@ -40,6 +42,7 @@ export function FindingList({ event, lines, editable = false, explained = false,
             key={key}
             event={event}
             line={line}
+            alike={alike.length}
             editable={editable}
             explained={explained && isFirst}
             waiving={waiving}
@@ -50,7 +53,14 @@ export function FindingList({ event, lines, editable = false, explained = false,
   )
 }
 
-function Line({ event, line, editable, explained, waiving }: Omit<Props, "lines"> & { line: FindingLine }) {
+function Line({
+  event,
+  line,
+  alike,
+  editable,
+  explained,
+  waiving,
+}: Omit<Props, "lines"> & { line: FindingLine; alike: number }) {
   const t = useTranslations("findings")
   const { finding, text, cure } = line
   const { waived } = finding
@@ -61,6 +71,14 @@ function Line({ event, line, editable, explained, waiving }: Omit<Props, "lines"
       {waived ? <Badge>{t("waived")}</Badge> : <SeverityBadge severity={finding.severity} />}
       <div className={waived ? "min-w-0 flex-1 text-ink-2" : "min-w-0 flex-1"} style={{ flexBasis: 260 }}>
         <div>{text}</div>
+        {alike > 0 ? (
+          <Link
+            href={`/events/${event.id}/readiness?code=${finding.code}#details`}
+            className="inline-block py-0.5 text-[14px] text-blue underline"
+          >
+            {t("alike", { count: alike })}
+          </Link>
+        ) : null}
         {explained ? <div className="text-[14px] text-ink-2">{messageOfData(t, `explain.${finding.code}`)}</div> : null}
         {cure ? <div className="text-[14px] text-ink-2">{cure.text}</div> : null}
         {waived ? (

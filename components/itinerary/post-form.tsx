@@ -1,7 +1,14 @@
 import type { ReactNode } from "react"
 
 /** The forms of a delegate's pages. */
-export type FormName = "acknowledge" | "answer" | "leave" | "withdraw-leave" | "check-in"
+export type FormName =
+  | "acknowledge"
+  | "answer"
+  | "leave"
+  | "withdraw-leave"
+  | "check-in"
+  | "accept-tasks"
+  | "finish-task"
 
 type Props = {
   link: string

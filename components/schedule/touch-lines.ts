@@ -18,6 +18,7 @@ export function useTouchLines(): (touches: MoveImpact, publishedVersion: number 
         prints > 0 && t("prints", { count: prints }),
         tasks.length > 0 &&
           t("tasks", { count: tasks.length, names: named.join(t("comma")), more: tasks.length - NAMED }),
+        touches.owners && t("owners", { names: touches.owners.join(t("comma")) }),
         notices > 0 && t("notices", { count: notices }),
         lapsing > 0 && t("lapsing", { count: lapsing }),
         published > 0 && publishedVersion !== null && t("published", { version: publishedVersion }),

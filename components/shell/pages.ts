@@ -28,6 +28,7 @@ export const EVENT_PAGES = {
   schedule: { group: "prepare", path: "/schedule" },
   seating: { group: "prepare", path: "/seating", area: "seating" },
   tasks: { group: "prepare", path: "/tasks", office: true },
+  readiness: { group: "prepare", path: "/readiness", office: true },
   change: { group: "announce", path: "/change", runs: true },
   publish: { group: "announce", path: "/publish", office: true },
   notices: { group: "announce", path: "/notices", office: true, area: "notices" },

@@ -1,7 +1,7 @@
-import { isOverdue } from "@/lib/tasks/rules"
+import { isOverdue } from "@/lib/tasks/rules/key-tasks"
 import type { TaskDto } from "@/lib/tasks/schema"
 
-export const SHOWS = ["open", "overdue", "unowned", "done", "all"] as const
+export const SHOWS = ["open", "overdue", "unowned", "checklist", "done", "all"] as const
 export type Show = (typeof SHOWS)[number]
 /** `ownerId`: the tasks of this owner or helper; "" = all. `query`: part of a title, a meeting or a name. */
 export type TaskFilter = { show: Show; ownerId: string; query: string }
@@ -10,6 +10,7 @@ const isShown: Record<Show, (task: TaskDto, now: Date) => boolean> = {
   open: ({ status }) => status !== "DONE",
   overdue: isOverdue,
   unowned: ({ ownerId, status }) => !ownerId && status !== "DONE",
+  checklist: ({ proof }) => proof !== "words",
   done: ({ status }) => status === "DONE",
   all: () => true,
 }

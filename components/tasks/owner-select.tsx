@@ -1,45 +1,25 @@
 "use client"
 
+import type { ComponentProps } from "react"
 import { SelectField } from "@/components/ui/field"
-import type { StaffChoice } from "@/lib/tasks/queries"
+import { namedOptions } from "@/components/ui/field-group"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { StaffChoice } from "@/lib/tasks/queries/tasks"
 
-/** Selects a staff member, grouped by work group. */
-export function OwnerSelect({
-  label,
-  empty,
-  staff,
-  value,
-  onChange,
-  className,
-  hideLabel,
-}: {
-  label: string
+type Props = Omit<ComponentProps<typeof SelectField>, "onChange"> & {
   empty: string
   staff: readonly StaffChoice[]
-  value: string
-  onChange: (id: string) => void
-  className?: string
-  hideLabel?: boolean
-}) {
-  const groups = [...new Set(staff.map((person) => person.groupName))]
+  onChange?: (id: string) => void
+}
+
+/** Selects a staff member, grouped by work group. */
+export function OwnerSelect({ empty, staff, onChange, ...field }: Props) {
   return (
-    <SelectField
-      label={label}
-      hideLabel={hideLabel}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-      className={className}
-    >
+    <SelectField {...field} onChange={(event) => onChange?.(event.target.value)}>
       <option value="">{empty}</option>
-      {groups.map((group) => (
+      {[...groupedBy(staff, (person) => person.groupName)].map(([group, people]) => (
         <optgroup key={group} label={group || "—"}>
-          {staff
-            .filter((person) => person.groupName === group)
-            .map((person) => (
-              <option key={person.id} value={person.id}>
-                {person.duty ? `${person.name} · ${person.duty}` : person.name}
-              </option>
-            ))}
+          {namedOptions(people.map(({ id, name, duty }) => ({ id, name: duty ? `${name} · ${duty}` : name })))}
         </optgroup>
       ))}
     </SelectField>

@@ -1,226 +1,168 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useState } from "react"
-import { Button } from "@/components/ui/button"
-import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
-import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
-import { useAction } from "@/components/ui/use-action"
+import type { ReactNode } from "react"
+import type { z } from "zod"
+import { ActionForm, FormDialog } from "@/components/ui/action-form"
+import { Dialog } from "@/components/ui/dialog"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { TickGroups } from "@/components/ui/tick-groups"
+import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
-import type { StaffChoice } from "@/lib/tasks/queries"
-import type { TaskDto } from "@/lib/tasks/schema"
+import { blankTask } from "@/lib/tasks/rules/task"
+import type { createTaskAsk, TaskDto, TaskRecord } from "@/lib/tasks/schema"
+import { TASK_PROOFS, TASK_STAGES, USUAL_DUE_TIME } from "@/lib/tasks/schema/choices"
 import { OwnerSelect } from "./owner-select"
-import type { MeetingChoice, TaskActions } from "./types"
+import type { TaskScene } from "./types"
 
-/** The text values of the form. `day` "": no due date. */
-type Fields = {
-  title: string
-  standard: string
-  meetingId: string
-  ownerId: string
-  helperIds: readonly string[]
-  day: string
-  time: string
-  priority: string
+type Typed = Omit<z.input<typeof createTaskAsk>, "dueAt" | "priority"> & { day: string; time: string; priority: string }
+
+function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
+  return (
+    <details>
+      <summary className="min-h-7 text-blue">
+        {title} {count || ""}
+      </summary>
+      {children}
+    </details>
+  )
 }
 
-/** The default time when only a day is given. */
-const USUAL_TIME = "18:00"
-
-function fieldsOf(task: TaskDto | null, zone: string): Fields {
-  const due = task?.dueAt ? new Date(task.dueAt) : null
-  return {
-    title: task?.title ?? "",
-    standard: task?.standard ?? "",
-    meetingId: task?.meetingId ?? "",
-    ownerId: task?.ownerId ?? "",
-    helperIds: task?.helpers.map((helper) => helper.id) ?? [],
-    day: due ? dayOf(due, zone) : "",
-    time: due ? timeOf(due, zone) : USUAL_TIME,
-    priority: String(task?.priority ?? 2),
-  }
+function KindFields({ given }: { given: TaskRecord }) {
+  const t = useTranslations("tasks")
+  return (
+    <FieldGroup>
+      <SelectField name="area" label={t("fields.area")} defaultValue={given.area}>
+        {optionsFor(WORK_AREAS, (one) => t(`areas.${one}`))}
+      </SelectField>
+      <SelectField name="stage" label={t("fields.stage")} defaultValue={given.stage}>
+        {optionsFor(TASK_STAGES, (one) => t(`stages.${one}`))}
+      </SelectField>
+      <SelectField name="proof" label={t("fields.proof")} defaultValue={given.proof}>
+        {optionsFor(TASK_PROOFS, (one) => t(`proofs.${one}`))}
+      </SelectField>
+      <SelectField name="priority" label={t("fields.priority")} defaultValue={given.priority}>
+        {optionsFor(["1", "2", "3"], (one) => t(`priorities.${one}`))}
+      </SelectField>
+      <TextField
+        name="position"
+        type="number"
+        min={0}
+        max={1e6}
+        label={t("fields.position")}
+        defaultValue={given.position}
+      />
+    </FieldGroup>
+  )
 }
-
-const askOf = ({ day, time, ...fields }: Fields, zone: string) => ({
-  title: fields.title,
-  standard: fields.standard,
-  meetingId: fields.meetingId || null,
-  ownerId: fields.ownerId || null,
-  helperIds: fields.helperIds.filter((id) => id !== fields.ownerId),
-  dueAt: day ? (instantOf(day, time || USUAL_TIME, zone)?.toISOString() ?? null) : null,
-  priority: Number(fields.priority),
-})
 
 /** Creates or changes one task. */
-export function TaskForm({
-  eventId,
-  zone,
-  task,
-  staff,
-  meetings,
-  actions,
-  onClose,
-}: {
-  eventId: string
-  zone: string
-  task: TaskDto | null
-  staff: readonly StaffChoice[]
-  meetings: readonly MeetingChoice[]
-  actions: TaskActions
-  onClose: () => void
-}) {
+export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: TaskDto | null; onClose: () => void }) {
   const t = useTranslations("tasks")
-  const [fields, setFields] = useState(() => fieldsOf(task, zone))
-  const creation = useAction(actions.create, { done: t("created"), onDone: onClose })
-  const change = useAction(actions.update, { done: t("saved"), onDone: onClose })
-  const save = () => {
-    const ask = { eventId, ...askOf(fields, zone) }
-    return task
-      ? change.run({ ...ask, taskId: task.id, revision: task.revision })
-      : creation.run({ ...ask, kind: "OTHER" })
+  const { eventId, zone, staff, leaders, meetings, tasks, actions } = scene
+  const given = task ?? blankTask("")
+  const due = given.dueAt ? new Date(given.dueAt) : null
+  const others = tasks
+    .filter(({ id }) => id !== given.id)
+    .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
+  const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
+  const save = ({ day, time, ...typed }: Typed) => {
+    const ask = {
+      ...typed,
+      priority: Number(typed.priority),
+      dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
+    }
+    return task ? actions.update({ ...ask, taskId: task.id, revision: task.revision }) : actions.create(ask)
   }
-  return (
-    <Dialog
-      open
-      onClose={onClose}
-      title={task ? t("editTitle") : t("new")}
-      footer={
-        <>
-          {task ? <RemoveButton task={task} remove={actions.remove} onDone={onClose} /> : null}
-          <Button tone="primary" busy={creation.busy || change.busy} disabled={!fields.title.trim()} onClick={save}>
-            {t("save")}
-          </Button>
-        </>
-      }
-    >
-      <TaskFields
-        fields={fields}
-        onChange={(part) => setFields((before) => ({ ...before, ...part }))}
-        staff={staff}
-        meetings={meetings}
-      />
-    </Dialog>
+  const remove = task && (
+    <FormDialog
+      tone="danger"
+      label={t("remove")}
+      about={task.title}
+      lead={t(task.files.length > 0 ? "removeWithFiles" : "removeLead")}
+      submit={t("remove")}
+      done={t("removed")}
+      action={actions.remove}
+      fixed={{ eventId, taskId: task.id }}
+      onDone={onClose}
+    />
   )
-}
-
-function TaskFields({
-  fields,
-  onChange,
-  staff,
-  meetings,
-}: {
-  fields: Fields
-  onChange: (part: Partial<Fields>) => void
-  staff: readonly StaffChoice[]
-  meetings: readonly MeetingChoice[]
-}) {
-  const t = useTranslations("tasks")
-  const put = (key: keyof Fields) => (event: { target: { value: string } }) => onChange({ [key]: event.target.value })
   return (
-    <div className="grid gap-3 sm:grid-cols-2">
-      <TextField
-        className="sm:col-span-2"
-        label={t("fields.title")}
-        value={fields.title}
-        maxLength={200}
-        required
-        onChange={put("title")}
-      />
-      <TextAreaField
-        className="sm:col-span-2"
-        label={t("fields.standard")}
-        hint={t("fields.standardHint")}
-        value={fields.standard}
-        maxLength={1000}
-        onChange={put("standard")}
-      />
-      <SelectField
-        className="sm:col-span-2"
-        label={t("fields.meeting")}
-        value={fields.meetingId}
-        onChange={put("meetingId")}
+    <Dialog open wide onClose={onClose} title={t(task ? "editTitle" : "new")} footer={remove}>
+      <ActionForm
+        action={save}
+        fixed={{ eventId }}
+        submit={t("save")}
+        done={t(task ? "saved" : "created")}
+        onDone={onClose}
       >
-        <option value="">{t("wholeEvent")}</option>
-        {meetings.map((meeting) => (
-          <option key={meeting.id} value={meeting.id}>
-            {meeting.title}
-          </option>
-        ))}
-      </SelectField>
-      <OwnerSelect
-        label={t("fields.owner")}
-        empty={t("noOwner")}
-        staff={staff}
-        value={fields.ownerId}
-        onChange={(ownerId) => onChange({ ownerId })}
-      />
-      <SelectField label={t("fields.priority")} value={fields.priority} onChange={put("priority")}>
-        {(["1", "2", "3"] as const).map((value) => (
-          <option key={value} value={value}>
-            {t(`priorities.${value}`)}
-          </option>
-        ))}
-      </SelectField>
-      <TextField label={t("fields.dueDay")} type="date" value={fields.day} onChange={put("day")} />
-      <TextField label={t("fields.dueTime")} type="time" value={fields.time} onChange={put("time")} />
-      <HelperFields
-        staff={staff.filter((person) => person.id !== fields.ownerId)}
-        chosen={fields.helperIds}
-        onChange={(helperIds) => onChange({ helperIds })}
-      />
-    </div>
-  )
-}
-
-function HelperFields({
-  staff,
-  chosen,
-  onChange,
-}: {
-  staff: readonly StaffChoice[]
-  chosen: readonly string[]
-  onChange: (ids: string[]) => void
-}) {
-  const t = useTranslations("tasks")
-  return (
-    <fieldset className="m-0 border-0 p-0 sm:col-span-2">
-      <legend className="mb-1 text-[14px] text-ink-2">{t("fields.helpers")}</legend>
-      <div className="grid max-h-40 gap-x-4 overflow-auto rounded-md border border-line p-2 sm:grid-cols-3">
-        {staff.map((person) => (
-          <CheckField
-            key={person.id}
-            label={person.name}
-            checked={chosen.includes(person.id)}
-            onChange={(event) =>
-              onChange(event.target.checked ? [...chosen, person.id] : chosen.filter((id) => id !== person.id))
-            }
+        <TextField name="title" label={t("fields.title")} defaultValue={given.title} maxLength={200} required />
+        <TextAreaField
+          name="standard"
+          rows={2}
+          label={t("fields.standard")}
+          placeholder={t("fields.standardHint")}
+          defaultValue={given.standard}
+          maxLength={1000}
+        />
+        <FieldGroup least={230}>
+          <OwnerSelect
+            name="ownerId"
+            label={t("fields.owner")}
+            empty={t("noOwner")}
+            staff={staff}
+            defaultValue={given.ownerId ?? ""}
           />
-        ))}
-      </div>
-    </fieldset>
-  )
-}
-
-function RemoveButton({ task, remove, onDone }: { task: TaskDto; remove: TaskActions["remove"]; onDone: () => void }) {
-  const t = useTranslations("tasks")
-  const [asking, setAsking] = useState(false)
-  const removal = useAction(remove, { done: t("removed"), onDone })
-  return (
-    <>
-      <Button tone="danger" className="mr-auto" onClick={() => setAsking(true)}>
-        {t("remove")}
-      </Button>
-      <ConfirmDialog
-        open={asking}
-        onClose={() => setAsking(false)}
-        danger
-        busy={removal.busy}
-        title={t("removeTitle")}
-        confirm={t("remove")}
-        onConfirm={() => removal.run({ eventId: task.eventId, taskId: task.id })}
-      >
-        {t("removeBody", { title: task.title, owner: task.ownerName || t("noOwner") })}
-      </ConfirmDialog>
-    </>
+          <OwnerSelect
+            name="backupId"
+            label={t("fields.backup")}
+            empty={t("nobody")}
+            staff={staff}
+            defaultValue={given.backupId ?? ""}
+          />
+          <OwnerSelect
+            name="leaderId"
+            label={t("fields.leader")}
+            empty={t("nobody")}
+            staff={leaders}
+            defaultValue={given.leaderId ?? ""}
+          />
+          <SelectField name="meetingId" label={t("fields.meeting")} defaultValue={given.meetingId ?? ""}>
+            <option value="">{t("wholeEvent")}</option>
+            {namedOptions(meetings.map(({ id, title }) => ({ id, name: title })))}
+          </SelectField>
+          <TextField
+            name="day"
+            type="date"
+            label={t("fields.dueDay")}
+            hint={
+              given.leadDays === null
+                ? null
+                : t("fields.leadHint", { days: Math.abs(given.leadDays), stage: t(`stages.${given.stage}`) })
+            }
+            defaultValue={due ? dayOf(due, zone) : ""}
+          />
+          <TextField
+            name="time"
+            type="time"
+            label={t("fields.dueTime")}
+            defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME}
+          />
+        </FieldGroup>
+        <KindFields given={given} />
+        <Folded title={t("fields.helpers")} count={given.helperIds.length}>
+          <TickGroups
+            name="helperIds"
+            legend={t("fields.helpers")}
+            things={staff.map(({ id, name, groupName }) => ({ id, name, group: groupName || "—" }))}
+            given={given.helperIds}
+          />
+        </Folded>
+        <Folded title={t("fields.after")} count={afterIds.length}>
+          <TickGroups name="afterIds" legend={t("fields.after")} things={others} given={afterIds} least={250} />
+        </Folded>
+      </ActionForm>
+    </Dialog>
   )
 }

@@ -1,26 +1,44 @@
 import type { z } from "zod"
+import type { TurnAction } from "@/components/history/use-history"
 import type { Outcome } from "@/lib/kernel/outcome"
+import type { taskDesk } from "@/lib/tasks/queries/tasks"
 import type {
   assignOwnerAsk,
   createTaskAsk,
+  editTasksAsk,
   finishTaskAsk,
+  handOverAsk,
   taskAsk,
   templateAsk,
   updateTaskAsk,
 } from "@/lib/tasks/schema"
 
-type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>
+type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>) => Promise<Outcome<T>>
 
-/** The server actions of the task pages. */
-export type TaskActions = {
-  create: ServerAction<typeof createTaskAsk, { id: string }>
-  update: ServerAction<typeof updateTaskAsk, null>
-  assign: ServerAction<typeof assignOwnerAsk, { tasks: number }>
-  remove: ServerAction<typeof taskAsk, null>
-  accept: ServerAction<typeof taskAsk, null>
-  finish: ServerAction<typeof finishTaskAsk, null>
-  reopen: ServerAction<typeof taskAsk, null>
-  applyKeyTasks: ServerAction<typeof templateAsk, { added: number }>
+/** What those who work on a task can do. */
+export type WorkActions = {
+  accept: ServerAction<typeof taskAsk>
+  finish: ServerAction<typeof finishTaskAsk>
+  reopen: ServerAction<typeof taskAsk>
 }
 
-export type MeetingChoice = { id: string; title: string; startsAt: string | null }
+/** The server actions of the task pages. */
+type TaskActions = WorkActions & {
+  create: ServerAction<typeof createTaskAsk>
+  update: ServerAction<typeof updateTaskAsk>
+  assign: ServerAction<typeof assignOwnerAsk>
+  edit: ServerAction<typeof editTasksAsk>
+  handOver: ServerAction<typeof handOverAsk>
+  remove: ServerAction<typeof taskAsk>
+  applyKeyTasks: ServerAction<typeof templateAsk, { added: number }>
+  turn: TurnAction
+}
+
+/** What all parts of the page of tasks know. */
+export type TaskScene = Awaited<ReturnType<typeof taskDesk>> & {
+  eventId: string
+  zone: string
+  now: Date
+  editable: boolean
+  actions: TaskActions
+}

@@ -14,16 +14,18 @@ export function TickGroups({
   legend,
   things,
   least = 120,
+  given = [],
 }: {
   name: string
   legend: string
   things: readonly Thing[]
   least?: number
+  given?: readonly string[]
 }) {
   const t = useTranslations("shell")
   const groups = [...groupedBy(things, ({ group }) => group)]
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
-  const [open, setOpen] = useState(groups[0]?.[0])
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(given))
+  const [open, setOpen] = useState((things.find(({ id }) => id === given[0]) ?? things[0])?.group)
   const own = groups.find(([group]) => group === open)?.[1] ?? []
   const tick = (some: readonly Thing[], on: boolean) => {
     const next = new Set(chosen)

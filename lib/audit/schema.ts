@@ -12,6 +12,7 @@ const day = z
 export const HAND_OUTS = [
   "audit.export",
   "document.print",
+  "event.export",
   "notice.links",
   "notice.phone_list",
   "people.export",

@@ -3,7 +3,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
 
-const OPERATOR: SystemActor = { kind: "system", name: "command line" }
+export const OPERATOR: SystemActor = { kind: "system", name: "command line" }
 
 /** What is done with the account, and the lines printed afterwards. */
 type Deed = (userId: string, loginName: string) => Promise<Outcome<readonly string[]>>

@@ -138,6 +138,16 @@ const commands: readonly Command[] = [
     run: async (argv) => (await import("./count")).run(argv),
   },
   {
+    name: "event",
+    summary: ["event export|import：导出、导入活动文件", "event export|import: a whole event as one file"],
+    run: async (argv) => (await import("./event")).run(argv),
+  },
+  {
+    name: "check",
+    summary: ["检查活动文件 FILE", "run all checks on the event file FILE"],
+    run: async (argv) => (await import("./check")).run(argv),
+  },
+  {
     name: "bench",
     summary: ["测量速度", "measure speed"],
     run: async (argv) => (await import("./bench")).run("bench", argv),

@@ -1,4 +1,6 @@
+import { detailChecks } from "@/lib/findings/rules/details"
 import { defineChecks } from "@/lib/findings/rules/find"
+import { type StagePart, stagesWithin } from "@/lib/seating/checks"
 import type { StalePrints } from "./schema/printed"
 
 /** Printed cards and lists that differ from the latest approved or published plan. */
@@ -18,3 +20,31 @@ export const printChecks = defineChecks({
       sentence: { key: "findings.printed_before_change", values: { meeting: title, cards, sheets } },
     })),
 })
+
+/** `withCards`: meetings whose cards were printed. The others: whether the printed schedule is outdated, and how many slips. */
+export type PaperFacts = { readonly withCards: readonly string[]; readonly schedule: boolean; readonly slips: number }
+
+export const paperChecks = detailChecks<StagePart & { readonly papers: PaperFacts }>(
+  "documents",
+  ["plan", "event", "now", "stages", "papers"],
+  {
+    cards_not_printed: {
+      severity: "blocksGate",
+      source: "handbook 55",
+      area: "cards",
+      mendedAt: "papers",
+      find: (part) =>
+        stagesWithin(1, part).flatMap(({ meeting, stage }) =>
+          stage.rostrum.length > 0 && !part.papers.withCards.includes(meeting.id) ? { meeting } : [],
+        ),
+    },
+    handouts_outdated: {
+      severity: "warning",
+      source: "handbook 63, 90",
+      area: "materials",
+      mendedAt: "papers",
+      find: ({ papers: { schedule, slips } }) =>
+        schedule || slips > 0 ? [{ values: { schedule: String(schedule), slips } }] : [],
+    },
+  },
+)

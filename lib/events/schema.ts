@@ -3,6 +3,7 @@ import type { Role } from "@/lib/kernel/actor"
 import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { knownZone } from "@/lib/kernel/zones"
 import { absenceSettings, attendanceSettings } from "./schema/attendance"
+import { limitSettings } from "./schema/limits"
 
 /** The areas a clerk can be given. Organisers have all of them. */
 export const AREAS = ["people", "venues", "meetings", "seating", "notices", "tasks", "attendance"] as const
@@ -63,6 +64,7 @@ export const eventSettings = z.object({
   /** An urgent change may be published first, with a reason, and checked by somebody else afterwards. */
   checkAfterwards: z.boolean().default(false),
   attendance: attendanceSettings.prefault({}),
+  limits: limitSettings.prefault({}),
   absences: absenceSettings.prefault({}),
   contactName: z.string().max(50).default(""),
   contactPhone: z.string().max(30).default(""),

@@ -1,9 +1,24 @@
 import type { Namespace } from "next-intl"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Severity, SeverityChoice } from "@/lib/kernel/severity"
+import type { WorkArea } from "./schema/areas"
 
 /** The pages of an event on which findings can be fixed (see rules/mend-path.ts for their paths). */
-export type MendPage = "schedule" | "tasks" | "seating" | "releases" | "people" | "print"
+export type MendPage =
+  | "schedule"
+  | "tasks"
+  | "seating"
+  | "releases"
+  | "people"
+  | "print"
+  | "meetings"
+  | "list"
+  | "settings"
+  | "notices"
+  | "attendance"
+  | "rostrum"
+  | "papers"
+  | "wordings"
 
 /** One check: the fixed facts about a code. */
 export type Check = {
@@ -12,7 +27,12 @@ export type Check = {
   /** The source of the rule: a number in the handbook's list of checks, or an article of a law. */
   readonly source: string
   readonly mendedAt: MendPage
+  /** Its column on the readiness board; by default that of the page where it is mended. */
+  readonly area?: WorkArea
 }
+
+/** Words of a text that should be others, with what stands around them. */
+export type Evidence = Readonly<Record<"before" | "wrong" | "right" | "after", string>>
 
 /** A change offered with a finding, made with one click. `path`: path below the event, with the change filled in. */
 export type Cure = { readonly action: "changeRoom" | "changeTime"; readonly sentence: Sentence; readonly path: string }
@@ -33,6 +53,14 @@ export type Found<Code extends string = string> = {
   readonly severity?: Severity
   /** The highest severity this finding can have, whatever was chosen. */
   readonly atMost?: Severity
+  /** Findings with the same cause are shown as one group. */
+  readonly cause?: string
+  readonly area?: WorkArea
+  /** The participation that has to act, where that is not simply whoever answers for the area. */
+  readonly ownerId?: string
+  readonly evidence?: Evidence
+  /** Where the evidence can be put right with one press: places in a wording, in order. */
+  readonly mend?: { readonly wordingId: string; readonly places: readonly number[] }
   /** Computed only when the finding is shown with its cures. */
   readonly cures?: () => readonly Cure[]
 }
@@ -56,6 +84,8 @@ export type CheckSet<Snapshot extends object, Code extends string = string> = {
  */
 export type Finding = Omit<Found, "severity" | "atMost"> & {
   readonly noun: string
+  readonly area: WorkArea
+  readonly source: string
   readonly severity: Severity
   readonly mendedAt: MendPage
 }

@@ -2,9 +2,10 @@
  * The severities of findings by rank. To add a level, add one line here and its words: `findings.severity` for what a
  * finding shows, `rules.severity` and `rules.severityHint` for what can be chosen.
  * blocksSaving: a change that causes the finding is not saved. blocksPublishing: must be solved or waived before the
- * plan is published. warning: somebody should look at it. hidden: not shown.
+ * plan is published. blocksGate: red on the readiness board, so its gates close only with a reason.
+ * warning: somebody should look at it. hidden: not shown.
  */
-const RANK = { blocksSaving: 40, blocksPublishing: 30, warning: 20, hidden: 0 } as const
+const RANK = { blocksSaving: 40, blocksPublishing: 30, blocksGate: 25, warning: 20, hidden: 0 } as const
 
 /** What an event or the office may choose for a check. */
 export type SeverityChoice = keyof typeof RANK
@@ -21,6 +22,8 @@ export const SEVERITY_CHOICES: readonly SeverityChoice[] = (Object.keys(RANK) as
 export const blocksSaving = ({ severity }: Graded): boolean => RANK[severity] >= RANK.blocksSaving
 /** True when the finding must be solved or waived before the plan is published. */
 export const blocksPublishing = ({ severity }: Graded): boolean => RANK[severity] >= RANK.blocksPublishing
+/** True when the finding is red on the readiness board. */
+export const blocksGate = ({ severity }: Graded): boolean => RANK[severity] >= RANK.blocksGate
 export const isShown = (severity: SeverityChoice): severity is Severity => RANK[severity] > RANK.hidden
 
 /** Sort order: gravest first. */

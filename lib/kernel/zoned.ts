@@ -113,3 +113,12 @@ export function dayRange(from: Date, to: Date, zone: Zone, locale: Locale): [fro
     ? [date(from), shortDay(to, zone, locale)]
     : [shortDay(from, zone, locale), date(to)]
 }
+
+/** The instant at which the local day of another begins. */
+export const midnightOf = (instant: Date, zone: Zone): Date => instantOf(dayOf(instant, zone), "00:00", zone) ?? instant
+
+/** The same clock time so many days later. */
+export function daysLater(instant: Date, days: number, zone: Zone): Date {
+  const later = instant.getTime() + days * 86_400_000
+  return new Date(later + offsetOf(instant.getTime(), zone) - offsetOf(later, zone))
+}

@@ -13,7 +13,7 @@ export type ScopeRole = (typeof SCOPE_ROLES)[number]
  * delegation's meeting the head of that delegation. PERSON uses participationId. TEXT = words that match nobody on the
  * roster (e.g. 县人大常委会主任), kept in `ref`.
  */
-const SCOPE_KINDS = [
+export const SCOPE_KINDS = [
   "CATEGORY",
   "GROUP",
   "PRESIDIUM",

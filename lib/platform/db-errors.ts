@@ -18,6 +18,8 @@ function sqlState(error: unknown): string | undefined {
 
 /** True when the database refused two overlapping exclusive holds. */
 export const isExclusionViolation = (error: unknown): boolean => sqlState(error) === "23P01"
+/** True when the database refused values as such, or because they break a constraint. */
+export const isRefusedData = (error: unknown): boolean => /^2[23]/.test(sqlState(error) ?? "")
 export const isDeadlock = (error: unknown): boolean => sqlState(error) === "40P01"
 
 /** The database's description of the overlapping keys; undefined for any other error. */

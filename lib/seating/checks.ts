@@ -1,7 +1,13 @@
+import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { type Chosen, defineChecks, severityOf } from "@/lib/findings/rules/find"
 import type { Check, Found } from "@/lib/findings/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { byGravity, isShown, type SeverityChoice } from "@/lib/kernel/severity"
-import { fingerprint } from "@/lib/occupancy/rules/key"
+import { midnightOf, type Zone } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/meetings/checks"
+import { beginningWithin } from "@/lib/meetings/rules/upcoming"
+import { isPlenary } from "@/lib/meetings/schema/kinds"
 import type { RostrumAlarm } from "./rules/release/difference"
 import { wordValues } from "./rules/word-values"
 import type { SeatingFinding } from "./schema"
@@ -79,4 +85,58 @@ export const seatingChecks = defineChecks({
       const sentence = { key: "findings.rostrum_changed", values: { number, people, names: { list: names }, more } }
       return [...found, { ...ofMeeting(meeting, "rostrum_changed", alarm), sentence }]
     }),
+})
+
+/** A meeting in a room that has a hall. `rostrum`: who sits on its stage, and when they last said that they come (minutes). */
+export type StageFacts = {
+  readonly meetingId: string
+  readonly seated: boolean
+  readonly middleAisle: boolean
+  readonly rostrum: readonly { readonly id: string; readonly name: string; readonly confirmedAt: number | null }[]
+}
+export type StagePart = PlanPart & EventPart & NowPart & { readonly stages: readonly StageFacts[] }
+
+/** Those on a rostrum who have not confirmed since this day began. */
+export function unconfirmedOn({ rostrum }: StageFacts, now: number, zone: Zone): StageFacts["rostrum"] {
+  const today = toMinutes(midnightOf(fromMinutes(now), zone))
+  return rostrum.filter(({ confirmedAt }) => (confirmedAt ?? 0) < today)
+}
+
+/** Plenaries in a hall that begin within so many days, each with its stage. */
+export const stagesWithin = (days: number, { plan, event, now, stages }: StagePart) =>
+  beginningWithin(days, plan.meetings, now, event.zone)
+    .filter(isPlenary)
+    .flatMap((meeting) =>
+      stages.filter(({ meetingId }) => meetingId === meeting.id).map((stage) => ({ meeting, stage })),
+    )
+
+export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", "now", "stages"], {
+  not_seated_yet: {
+    severity: "blocksGate",
+    source: "handbook 36",
+    mendedAt: "seating",
+    find: (part) => stagesWithin(3, part).flatMap(({ meeting, stage }) => (stage.seated ? [] : { meeting })),
+  },
+  rostrum_unconfirmed: {
+    severity: "blocksGate",
+    source: "handbook 9, 42",
+    area: "seats",
+    mendedAt: "rostrum",
+    find: (part) =>
+      stagesWithin(0, part).flatMap(({ meeting, stage }) =>
+        hitForAll(
+          unconfirmedOn(stage, part.now, part.event.zone).map(({ name }) => name),
+          { meeting },
+        ),
+      ),
+  },
+  rostrum_middle_aisle: {
+    severity: "warning",
+    source: "handbook 45",
+    mendedAt: "seating",
+    find: (part) =>
+      stagesWithin(365, part).flatMap(({ meeting, stage }) =>
+        stage.middleAisle && stage.rostrum.length > 0 ? { meeting } : [],
+      ),
+  },
 })

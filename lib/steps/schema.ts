@@ -1,7 +1,7 @@
 import { z } from "zod"
 
 /** Where a change was made. Undo takes back the newest change of the page one is looking at. */
-export const STEP_AREAS = ["meetings", "seating", "people"] as const
+export const STEP_AREAS = ["meetings", "seating", "people", "tasks"] as const
 export type StepArea = (typeof STEP_AREAS)[number]
 
 /** What was done. Texts are messages `history.steps.<code>`. */
@@ -28,6 +28,9 @@ const STEP_CODES = [
   "people_changed",
   "people_added",
   "people_removed",
+  "tasks_added",
+  "tasks_changed",
+  "tasks_deleted",
   "other",
 ] as const
 

@@ -1,6 +1,29 @@
+import {
+  type DetailChecks,
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/findings/rules/details"
 import { defineChecks } from "@/lib/findings/rules/find"
+import type { WorkArea } from "@/lib/findings/schema/areas"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
+import { midnightOf } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/meetings/checks"
+import { resolveNumbers } from "@/lib/meetings/rules/resolve"
+import { indexRoster } from "@/lib/meetings/rules/roster-index"
+import { beginningWithin, scheduledOf } from "@/lib/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/meetings/schema"
-import { keyTaskGaps, type TaskForRules } from "./rules"
+import { beginsTogether, isPlenary } from "@/lib/meetings/schema/kinds"
+import type { SaidPart } from "@/lib/presence/checks"
+import { absentOf } from "@/lib/presence/rules/at-meeting"
+import { presenceOfPlain } from "@/lib/presence/rules/plain"
+import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
+import { isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
+import type { TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
 
@@ -19,6 +42,7 @@ export const taskChecks = defineChecks({
       code: "task_without_owner" as const,
       key: `task_without_owner:${meetingId}:${kind}`,
       meetingIds: [meetingId],
+      area: KEY_TASK_AREAS[kind],
       at: timed.get(meetingId)?.from ?? null,
       sentence: {
         key: "findings.task_without_owner",
@@ -26,4 +50,215 @@ export const taskChecks = defineChecks({
       },
     }))
   },
+})
+
+type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly work: readonly TaskRecord[] }
+/** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
+type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
+
+const openIn = oncePer(({ plan, work }: Part): Open[] => {
+  const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
+  const all = work.map((task) => ({
+    task,
+    meeting: meetings.get(task.meetingId ?? ""),
+    due: task.dueAt === null ? null : Date.parse(task.dueAt) / 60_000,
+  }))
+  return all.filter(({ task, meeting }) => task.status !== "DONE" && !meeting?.cancelled)
+})
+
+function ownerNameIn({ plan }: Part, id: string | null): string {
+  const { people, numberOf } = indexRoster(plan.participants)
+  return people[numberOf.get(id ?? "") ?? -1]?.name ?? ""
+}
+
+/** One case for each owner's tasks in one cell of the board. */
+const tasksThat =
+  (test: (part: Part) => (open: Open) => boolean) =>
+  (part: Part): DetailHit[] =>
+    [
+      ...groupedBy(
+        openIn(part).filter(test(part)),
+        ({ task }) => `${task.meetingId} ${task.area} ${task.ownerId}`,
+      ).values(),
+    ].flatMap((own) => {
+      const {
+        task: { area, ownerId },
+        meeting,
+      } = own[0] as Open
+      const also = own.map(({ task }) => task.id + task.dueAt).join()
+      return hitForAll(
+        own.map(({ task }) => task.title),
+        { meeting, area, ownerId: ownerId ?? undefined, also, values: { owner: ownerNameIn(part, ownerId) } },
+      )
+    })
+
+/** The meetings of each member of the staff, by participation id. Meals keep nobody from a task. */
+const engagements = oncePer((plan: Part["plan"]) => {
+  const roster = indexRoster(plan.participants)
+  const pairs = scheduledOf(plan.meetings)
+    .filter(({ kind }) => beginsTogether(kind))
+    .flatMap((meeting) =>
+      [...resolveNumbers(meeting.scopes, roster).filter((number) => roster.people[number]?.category === "STAFF")].map(
+        (number) => ({ id: roster.people[number]?.id, meeting }),
+      ),
+    )
+  return groupedBy(pairs, ({ id }) => id)
+})
+
+/** What a plenary needs besides its key tasks (check 72). */
+const NEEDED_AREAS: readonly WorkArea[] = ["equipment", "checkIn", "logistics", "security"]
+const red = { severity: "blocksGate", mendedAt: "tasks" } as const
+const amber = { severity: "warning", mendedAt: "tasks" } as const
+
+const ofOwnerAndDeadline: DetailChecks<Part> = {
+  task_unassigned: {
+    ...red,
+    source: "handbook 68",
+    find: tasksThat(
+      () =>
+        ({ task, meeting }) =>
+          !task.ownerId && !(task.kind !== "OTHER" && meeting && isPlenary(meeting)),
+    ),
+  },
+  task_owner_away: {
+    ...red,
+    source: "handbook 69",
+    find: tasksThat(({ plan }) => {
+      const presence = presenceOfPlain(plan.said ?? [])
+      return ({ task: { ownerId, meetingId }, due }) =>
+        ownerId !== null &&
+        absentOf([ownerId], presence, { meetingId: meetingId ?? "", startsAt: due === null ? null : fromMinutes(due) })
+          .length > 0
+    }),
+  },
+  task_owner_busy: {
+    ...amber,
+    source: "handbook 69",
+    // What is counted in days can be done at any time before.
+    find: tasksThat(
+      ({ plan }) =>
+        ({ task, due, meeting }) =>
+          due !== null &&
+          task.leadDays === null &&
+          (engagements(plan).get(task.ownerId ?? "") ?? []).some(
+            ({ meeting: other }) => other.from < due && due < other.to && other.roomId !== meeting?.roomId,
+          ),
+    ),
+  },
+  task_without_due: {
+    ...amber,
+    source: "handbook 70",
+    find: tasksThat(
+      () =>
+        ({ due }) =>
+          due === null,
+    ),
+  },
+  task_due_too_late: {
+    ...red,
+    source: "handbook 70, 76",
+    find: tasksThat(
+      () =>
+        ({ task, due, meeting }) =>
+          task.stage === "before" && due !== null && due > (meeting?.from ?? due),
+    ),
+  },
+  task_overdue: {
+    ...red,
+    source: "handbook 71",
+    find: tasksThat(({ now }) => {
+      const moment = fromMinutes(now)
+      return ({ task }) => isOverdue(task, moment)
+    }),
+  },
+  task_unaccepted: {
+    ...amber,
+    source: "handbook 71",
+    find: tasksThat(({ now, event }) => {
+      const today = midnightOf(fromMinutes(now), event.zone)
+      return ({ task }) => isUnaccepted(task, today)
+    }),
+  },
+}
+
+const ofPlanning: DetailChecks<Part> = {
+  task_before_its_turn: {
+    ...amber,
+    source: "handbook 73",
+    find(part) {
+      const open = new Map(openIn(part).map(({ task }) => [task.id, task]))
+      return part.work.flatMap(({ id, afterIds, status, dueAt, title, area, ownerId, meetingId }) => {
+        const waited = afterIds
+          .flatMap((before) => open.get(before) ?? [])
+          .filter((before) => status === "DONE" || (open.has(id) && dueAt && before.dueAt && before.dueAt > dueAt))
+        if (waited.length === 0) return []
+        const meeting = part.plan.meetings.find((one) => one.id === meetingId)
+        return hitForAll(
+          waited.map((before) => before.title),
+          {
+            meeting,
+            area,
+            ownerId: ownerId ?? undefined,
+            also: id + dueAt,
+            values: { title, done: String(status === "DONE") },
+          },
+        )
+      })
+    },
+  },
+  task_without_backup: {
+    ...amber,
+    source: "handbook 74",
+    find: tasksThat(
+      () =>
+        ({ task }) =>
+          task.priority === 1 && task.ownerId !== null && task.backupId === null,
+    ),
+  },
+  too_many_at_once: {
+    ...amber,
+    area: "people",
+    source: "handbook 75",
+    find(part) {
+      const most = part.event.settings.limits.tasksPerHour
+      const timed = openIn(part).filter(
+        ({ task, due }) => most > 0 && task.ownerId && task.leadDays === null && due !== null,
+      )
+      return [...groupedBy(timed, ({ task }) => task.ownerId ?? "")].flatMap(([ownerId, own]) => {
+        const times = own.map(({ due }) => due ?? 0).sort((a, b) => a - b)
+        const from = times.find((time, at) => (times[at + most] ?? Number.POSITIVE_INFINITY) < time + 60)
+        return from === undefined
+          ? []
+          : {
+              ownerId,
+              values: {
+                owner: ownerNameIn(part, ownerId),
+                from: { dayAndTime: from },
+                count: times.filter((time) => time >= from && time < from + 60).length,
+              },
+            }
+      })
+    },
+  },
+  area_without_task: {
+    ...amber,
+    source: "handbook 72",
+    find({ plan, work, now, event }) {
+      const covered = new Set(work.map(({ meetingId, area }) => `${meetingId} ${area}`))
+      return beginningWithin(7, plan.meetings, now, event.zone)
+        .filter(isPlenary)
+        .flatMap((meeting) =>
+          NEEDED_AREAS.filter((area) => !covered.has(`${meeting.id} ${area}`)).map((area) => ({
+            meeting,
+            area,
+            values: { area },
+          })),
+        )
+    },
+  },
+}
+
+export const workChecks = detailChecks<Part>("tasks", ["plan", "event", "now", "work"], {
+  ...ofOwnerAndDeadline,
+  ...ofPlanning,
 })

@@ -4,12 +4,5 @@ import type { Actor } from "@/lib/kernel/actor"
 
 export const mayPlanTasks = (actor: Actor, membership: Membership): boolean => mayEditArea(actor, membership, "tasks")
 
-/** The owner, the helpers and those who plan tasks may accept and finish a task. */
-export const mayWorkOn = (
-  actor: Actor,
-  membership: Membership,
-  ownPersonId: string | null,
-  workerPersonIds: readonly string[],
-): boolean =>
-  mayPlanTasks(actor, membership) ||
-  (actor.kind === "user" && membership !== null && ownPersonId !== null && workerPersonIds.includes(ownPersonId))
+/** Everybody in an event but door staff. */
+export const mayReadTasks = (actor: Actor): boolean => !(actor.kind === "user" && actor.role === "DOOR")

@@ -11,7 +11,7 @@ useBrowser()
 const NAMESPACES = [
   "accounts|arrangement|audit|board|bookings|changes|conflicts|constraints|delegate|documents|events|exchange|finder",
   "history|import|lateChange|meetings|names|notices|orders|overview|people|privacy|publish|refusals|releases|rotation|rules|schedule",
-  "seating|shell|tables|tasks|venues|attendance|register|votes|absences",
+  "seating|shell|tables|tasks|venues|attendance|register|votes|absences|readiness|details",
 ].join("|")
 /** What next-intl shows when it has no words: "people.import.title". */
 const MISSING = new RegExp(`\\b(?:${NAMESPACES})\\.(?!xlsx\\b|csv\\b)[a-z][A-Za-z_]+`)
@@ -55,9 +55,17 @@ async function officePages(): Promise<string[]> {
       "notices/new",
     ].map((path) => `${event}/${path}`),
     ...["", "/constraints", "/changeover", "/releases"].map((path) => `${event}/seating/${opening}${path}`),
-    ...["tasks", `tasks/person/${staff}`, "print", "settings", "attendance", "attendance/rules"].map(
-      (path) => `${event}/${path}`,
-    ),
+    ...[
+      "tasks",
+      `tasks/person/${staff}`,
+      "print",
+      "settings",
+      "attendance",
+      "attendance/rules",
+      "readiness",
+      "readiness/wordings",
+      "tasks/templates",
+    ].map((path) => `${event}/${path}`),
     ...["", "?view=week", "?view=room&day=2027-01-14", "/new", "/mine", "/approvals", "/closures", "/appointments"].map(
       (path) => `/rooms${path}`,
     ),

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
+import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { WORLD } from "@/tests/support/actions/world"
 import { discoverActions, type FoundAction, filesWithServerActions } from "../support/actions/discover"
 import { ACTION_INPUTS, type Trial } from "../support/actions/inputs"
 import { FORM_INPUTS } from "../support/actions/inputs-others"
@@ -198,6 +200,7 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
   })
 
   it.each(forms)("form %s", async (form, fields) => {
+    await db().task.updateMany({ data: { ownerId: WORLD.personId } })
     // No door shows a code here.
     const led = form === "check-in" ? "refused=door_code_wrong" : "said="
     expect(await postForm(form, tokenOfLink(LINK.id), fields)).toContain(led)

@@ -23,9 +23,9 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
         const size = Math.hypot(c, d)
         const along = item.width / (Math.hypot(a, b) || 1)
         const up = [DEEP.test(item.str) ? -0.5 : -0.1, 0.84]
-        // Dots and brackets are drawn in one half of their square; the other half may be left out.
-        const half = (mark: RegExp): number => (mark.test(item.str) ? 0.5 : 0)
-        const ends = item.str === "·" ? [along / 4, (along * 3) / 4] : [half(/^[（《]/), along - half(/[）》]$/)]
+        // Dots, brackets and other marks are drawn in one half of their square; the other half may be left out.
+        const half = (mark: RegExp): number => (mark.test(item.str) ? Math.min(0.5, along / 2) : 0)
+        const ends = item.str === "·" ? [along / 4, (along * 3) / 4] : [half(/^[（《“]/), along - half(/[）》”，：]$/)]
         const corners = ends.flatMap((w) => up.map((h) => [x + w * a + h * c, y + w * b + h * d] as const))
         const xs = corners.map(([at]) => at)
         const ys = corners.map(([, at]) => height - at)

@@ -1,15 +1,25 @@
 import { getTranslations } from "next-intl/server"
-import { MyTaskList } from "@/components/tasks/my-task-list"
+import { paperAddress } from "@/components/documents/paper-address"
 import { PrintButton } from "@/components/tasks/print-button"
+import { WorkList } from "@/components/tasks/task-parts"
 import { WaitingList } from "@/components/tasks/waiting-list"
+import { ActionButton } from "@/components/ui/action-form"
+import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { waitingFor } from "@/lib/inbox/queries/waiting"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { myTasks } from "@/lib/tasks/queries"
-import { isOverdue } from "@/lib/tasks/rules"
-import { acceptTaskAction, finishTaskAction } from "../events/[eventId]/tasks/actions"
+import { myTasks } from "@/lib/tasks/queries/tasks"
+import { isOverdue } from "@/lib/tasks/rules/key-tasks"
+import type { TaskDto } from "@/lib/tasks/schema"
+import {
+  acceptOwnTasksAction,
+  acceptTaskAction,
+  finishTaskAction,
+  reopenTaskAction,
+} from "../events/[eventId]/tasks/actions"
+import { OwnPageButton } from "./own-page-button"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("tasks"))("mine.title") }
@@ -34,15 +44,45 @@ export default async function MyTasksPage() {
       <div className="mb-4">
         <WaitingList items={waiting} />
       </div>
-      <Panel title={t("mine.tasks")}>
-        {found.tasks.length > 0 ? (
-          <MyTaskList tasks={found.tasks} now={now.toISOString()} accept={acceptTaskAction} finish={finishTaskAction} />
-        ) : (
+      {found.events.map(({ eventId, participationId, shortTitle, zone, tasks }) => {
+        const waiting = tasks.filter(({ ownerId, status }) => ownerId === participationId && status === "OPEN").length
+        const rank = ({ ownerId, status }: TaskDto) => (status === "DONE" ? 2 : Number(ownerId !== participationId))
+        const buttons = (
+          <>
+            {waiting > 0 ? (
+              <ActionButton
+                size="sm"
+                tone="primary"
+                label={t("mine.acceptAll", { count: waiting })}
+                done={t("accepted")}
+                action={acceptOwnTasksAction}
+                input={{ eventId }}
+              />
+            ) : null}
+            <FileLink size="sm" href={paperAddress(eventId, "tasks", { paper: "notebook", of: participationId })}>
+              {t("paper.notebook")}
+            </FileLink>
+            <OwnPageButton eventId={eventId} />
+          </>
+        )
+        return (
+          <Panel key={eventId} title={t("mine.tasks")} aside={shortTitle} actions={buttons} className="mb-4">
+            <WorkList
+              tasks={tasks.toSorted((a, b) => rank(a) - rank(b))}
+              zone={zone}
+              now={now}
+              actions={{ accept: acceptTaskAction, finish: finishTaskAction, reopen: reopenTaskAction }}
+            />
+          </Panel>
+        )
+      })}
+      {found.events.length === 0 ? (
+        <Panel title={t("mine.tasks")}>
           <EmptyState title={found.linked ? t("mine.none") : t("mine.unlinked")}>
             {found.linked ? null : t("mine.unlinkedBody")}
           </EmptyState>
-        )}
-      </Panel>
+        </Panel>
+      ) : null}
     </>
   )
 }

@@ -25,6 +25,15 @@ import { ownWords } from "./words"
 
 type Search = { said?: string; refused?: string; leave?: string }
 
+const PageLink = ({ href, children }: { href: string; children: string }) => (
+  <a
+    href={href}
+    className="no-print mx-3 mt-3 flex min-h-11 items-center justify-center rounded-lg border border-line bg-white font-semibold text-ink no-underline"
+  >
+    {children}
+  </a>
+)
+
 /** A delegate's own page, from the latest published version only. Works without scripts. */
 export async function ownPage(link: string, { leave: chosen, said, refused }: Search): Promise<Response> {
   const delegate = await delegateByToken(link)
@@ -74,13 +83,9 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
           zone={zone}
         />
       ) : null}
-      {version ? (
-        <a
-          href={`/p/${link}/check-in`}
-          className="no-print mx-3 mt-3 flex min-h-11 items-center justify-center rounded-lg border border-line bg-white font-semibold text-ink no-underline"
-        >
-          {t("checkIn.open")}
-        </a>
+      {version ? <PageLink href={`/p/${link}/check-in`}>{t("checkIn.open")}</PageLink> : null}
+      {part.category === "STAFF" ? (
+        <PageLink href={`/p/${link}/tasks`}>{wordsFor(words.locale, "tasks")("mine.tasks")}</PageLink>
       ) : null}
       {version === null ? <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState> : null}
       {version && days.length === 0 ? <EmptyState title={t("nothing")}>{t("nothingBody")}</EmptyState> : null}

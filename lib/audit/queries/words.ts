@@ -8,6 +8,7 @@ import type { Difference } from "../schema"
 /** Where the words of coded values stand, by field. The first place that knows a value counts. */
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   answer: ["notices.answers"],
+  area: ["tasks.areas"],
   areas: ["events.area"],
   category: ["people.category"],
   cause: ["attendance.cause"],
@@ -16,6 +17,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   diet: ["people.diet"],
   evenRule: ["events.customs.evenRule"],
   format: ["documents.format"],
+  gate: ["readiness.gates"],
   kind: ["documents.kind", "tasks.kinds", "people.kind", "meetings.kinds"],
   method: ["lateChange.methods"],
   openDays: ["venues.booking.openDaysOf"],
@@ -65,7 +67,7 @@ export function auditWords(locale: Locale) {
     const [group = "", last = ""] = [path[0], path.at(-1)]
     const keyed = path.length > 1 ? KEYED[group] : undefined
     if (keyed) return keyed.name === "" ? last : at(keyed.name, last)
-    return at("audit.fields", last) ?? at("people.fields", last)
+    return at("audit.fields", last) ?? at("people.fields", last) ?? at("readiness.limits", last)
   }
 
   function one(name: string, value: string): string {

@@ -4,6 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { unansweredCount } from "@/lib/notices/queries/requests"
 import { db } from "@/lib/platform/db"
+import { isRed } from "../rules/board"
 import { unseatedIn } from "../rules/unseated"
 import { findingStream } from "./stream"
 
@@ -34,6 +35,7 @@ export async function eventCounts(
     schedule: { count: blocking, tone: "alarm" },
     seating: { count: unseated, tone: "attention" },
     notices: { count: unanswered, tone: "quiet" },
+    readiness: { count: findings.filter(isRed).length, tone: "alarm" },
     tasks: { count: late, tone: "alarm" },
   }
 }

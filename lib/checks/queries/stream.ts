@@ -1,19 +1,29 @@
+import { mandatesOf } from "@/lib/attendance/queries/roll"
+import type { PaperFacts } from "@/lib/documents/checks"
 import { stalePrints } from "@/lib/documents/queries/stale-prints"
+import { staleWhole } from "@/lib/documents/queries/stale-whole"
 import type { EventHead } from "@/lib/events/schema"
-import { type Chosen, findAll } from "@/lib/findings/rules/find"
+import { type Chosen, type FindMemory, findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
+import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
+import { isSame } from "@/lib/kernel/same"
 import type { KnownPlan } from "@/lib/meetings/queries/known-plan"
+import { noticeFactsOf } from "@/lib/notices/queries/facts"
 import { judgedFindings } from "@/lib/occupancy/queries/findings"
 import { type WaivedBy, waiversInForce } from "@/lib/occupancy/queries/waivers"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { listFactsOf } from "@/lib/people/queries/list-facts"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
 import { seatingStates } from "@/lib/seating/queries/overview"
 import { rostrumAlarms } from "@/lib/seating/queries/release"
 import { situationsIn } from "@/lib/seating/queries/situation"
+import { stageFactsOf } from "@/lib/seating/queries/stages"
+import { taskRecords } from "@/lib/tasks/queries/tasks"
 import type { TaskKind } from "@/lib/tasks/schema"
+import { checkedTextsOf } from "@/lib/wordings/queries"
 import { CHECKS, type EventSnapshot } from "../rules/registry"
 
 export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
@@ -34,7 +44,7 @@ async function scheduleSnapshot(
 }
 
 /** The same with the seats. */
-async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Omit<EventSnapshot, "prints">> {
+async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan) {
   const client = tx ?? db()
   const { plan, tasks } = await scheduleSnapshot(event, tx, read)
   const situations = await situationsIn({ eventId: event.id, ...plan }, null, client)
@@ -43,6 +53,7 @@ async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promi
     rostrumAlarms(event, situations, client),
   ])
   return {
+    situations,
     plan,
     seating: states.flatMap(({ meetingId, title, from, plan: seats }) =>
       seats ? [{ meetingId, title, from, findings: seats.findings, alarm: alarms.get(meetingId) ?? null }] : [],
@@ -51,44 +62,108 @@ async function draftSnapshot(event: EventHead, tx?: Tx, read?: KnownPlan): Promi
   }
 }
 
-type Found = { readonly snapshot: EventSnapshot; readonly findings: readonly Finding[] }
+type Found = { readonly snapshot: EventSnapshot; readonly findings: readonly Finding[]; readonly memory: FindMemory }
 
-async function findingsOf(event: EventHead, snapshot: Partial<EventSnapshot>, tx?: Tx): Promise<Finding[]> {
+async function findingsOf(
+  event: EventHead,
+  snapshot: Partial<EventSnapshot>,
+  tx?: Tx,
+  memory?: FindMemory,
+): Promise<Finding[]> {
   const office = await officeSettingsOf(tx)
   const chosen: Chosen = { ...office.severities, ...event.settings.severities }
-  return findAll(CHECKS, snapshot, chosen)
+  return findAll(CHECKS, snapshot, chosen, memory)
+}
+
+async function paperFactsOf(eventId: string, tx: Tx): Promise<PaperFacts> {
+  const [cards, { schedule, slips }] = await Promise.all([
+    tx.printRecord.groupBy({ by: ["meetingId"], where: { eventId, kind: "name-cards" } }),
+    staleWhole(eventId, tx),
+  ])
+  return { withCards: cards.flatMap(({ meetingId }) => meetingId ?? []), schedule, slips: slips.size }
 }
 
 async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Found> {
-  const [draft, prints] = await Promise.all([draftSnapshot(event, tx, read), stalePrints(event, tx)])
-  const snapshot = { ...draft, prints }
-  return { snapshot, findings: await findingsOf(event, snapshot, tx) }
+  const client = tx ?? db()
+  const eventId = event.id
+  const [{ situations, ...draft }, prints, work, texts, notices, papers, mandates, registers] = await Promise.all([
+    draftSnapshot(event, tx, read),
+    stalePrints(event, tx),
+    taskRecords(eventId, client),
+    checkedTextsOf(eventId, client),
+    noticeFactsOf(eventId, client),
+    paperFactsOf(eventId, client),
+    mandatesOf(eventId, client),
+    client.register.findMany({ where: { eventId, endedAt: null }, select: { meetingId: true } }),
+  ])
+  const [list, stages] = await Promise.all([
+    listFactsOf(eventId, draft.plan.participants, client),
+    stageFactsOf(situations, client),
+  ])
+  const day = { mandates, open: registers.map(({ meetingId }) => meetingId) }
+  const snapshot = {
+    ...draft,
+    event,
+    prints,
+    work,
+    texts,
+    notices,
+    papers,
+    list,
+    stages,
+    day,
+    now: toMinutes(clock.now()),
+  }
+  const memory: FindMemory = new Map()
+  return { snapshot, memory, findings: await findingsOf(event, snapshot, tx, memory) }
+}
+
+/** Nouns of the audit log whose changes leave the plan, the people and the seats as they are. */
+const LIGHT = new Set(["task", "wording", "finding", "gate"])
+
+/** Reads and checks only the tasks or the texts again, when nothing else was written after the audit entry `since`. Otherwise null. */
+async function findAgain(event: EventHead, before: Promise<Found>, since: bigint): Promise<Found | null> {
+  const written = await db().auditEntry.groupBy({ by: ["action"], where: { eventId: event.id, id: { gt: since } } })
+  const nouns = written.map(({ action }) => action.split(".")[0] ?? "")
+  if (nouns.length === 0 || !nouns.every((noun) => LIGHT.has(noun))) return null
+  const { snapshot: old, memory } = await before
+  const work = nouns.includes("task") ? await taskRecords(event.id) : old.work
+  const texts = nouns.includes("wording") ? await checkedTextsOf(event.id, db()) : old.texts
+  const snapshot = { ...old, work, tasks: work, texts, now: toMinutes(clock.now()) }
+  return { snapshot, memory, findings: await findingsOf(event, snapshot, undefined, memory) }
 }
 
 /**
  * How many events are cached, and for how long (milliseconds). Changes of other events to shared rooms appear after
- * that time.
+ * that time, and so does what only the clock changes.
  */
 const KEPT = 3
 const FRESH = 60_000
-const kept = new Recent<{ state: string; at: number; found: Promise<Found> }>(KEPT)
+type State = { readonly revision: number; readonly own: bigint; readonly office: bigint }
+const kept = new Recent<{ state: State; at: number; found: Promise<Found> }>(KEPT)
+
+/** For whoever has learnt that the findings a page showed were out of date. */
+export const forgetFindings = (eventId: string): void => kept.delete(eventId)
 
 /** Identifies the state of the event and the office. Every change writes an audit entry, which changes it. */
-async function stateOf({ id, draftRevision }: EventHead): Promise<string> {
-  const newest = (eventId: string | null) =>
-    db().auditEntry.findFirst({ where: { eventId }, orderBy: { id: "desc" }, select: { id: true } })
+async function stateOf({ id, draftRevision }: EventHead): Promise<State> {
+  const newest = async (eventId: string | null) =>
+    (await db().auditEntry.findFirst({ where: { eventId }, orderBy: { id: "desc" }, select: { id: true } }))?.id ?? 0n
   const [own, office] = await Promise.all([newest(id), newest(null)])
-  return `${draftRevision} ${own?.id} ${office?.id}`
+  return { revision: draftRevision, own, office }
 }
 
 /** Computed once per state of an event, not for every page that shows a number. */
 async function findOnce(event: EventHead): Promise<Found> {
   const state = await stateOf(event)
   const now = clock.now().getTime()
-  const before = kept.get(event.id)
-  if (before?.state === state && now - before.at < FRESH) return before.found
-  const found = findIn(event)
-  kept.set(event.id, { state, at: now, found })
+  const last = kept.get(event.id)
+  const before = last && now - last.at < FRESH && last.state.office === state.office ? last : undefined
+  if (before && isSame(before.state, state)) return before.found
+  const found = before
+    ? findAgain(event, before.found, before.state.own).then((again) => again ?? findIn(event))
+    : findIn(event)
+  kept.set(event.id, { state, at: before?.at ?? now, found })
   found.catch(() => kept.delete(event.id))
   return found
 }
@@ -114,8 +189,8 @@ export async function findingStream(event: EventHead, tx?: Tx, read?: KnownPlan)
 }
 
 /**
- * The part of the stream that a change of the draft can alter: all but outdated prints, which are compared with what has been
- * published. Callers check permissions.
+ * The part of the stream that a late change must not make worse: conflicts, seats and key tasks.
+ * Callers check permissions.
  */
 export async function draftFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
   return withWaivers(event, await findingsOf(event, await draftSnapshot(event, tx, read), tx), tx)

@@ -5,7 +5,7 @@ import type { Zone } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { CHECKS } from "../rules/registry"
 
-const NAMESPACES = new Map(CHECKS.map(({ noun, words }) => [noun, words]))
+const NAMESPACES = new Map(CHECKS.flatMap(({ checks, words }) => Object.keys(checks).map((code) => [code, words])))
 
 export type FindingWords = {
   readonly finding: (finding: Finding) => string
@@ -15,16 +15,16 @@ export type FindingWords = {
 
 /** Formats findings of every noun in one language. On the server, only this function does so. */
 export function findingWords(locale: Locale, zone: Zone): FindingWords {
-  const said = (noun: string, sentence: Sentence): string => {
-    const t = wordsFor(locale, NAMESPACES.get(noun) ?? "findings")
+  const said = (code: string, sentence: Sentence): string => {
+    const t = wordsFor(locale, NAMESPACES.get(code) ?? "findings")
     return sentenceText(t, sentence, { locale, zone })
   }
   const findings = wordsFor(locale, "findings")
   return {
-    finding: ({ noun, about, sentence }) => {
-      const text = said(noun, sentence)
+    finding: ({ code, about, sentence }) => {
+      const text = said(code, sentence)
       return about ? findings("about", { about, text }) : text
     },
-    cure: ({ noun }, sentence) => said(noun, sentence),
+    cure: ({ code }, sentence) => said(code, sentence),
   }
 }

@@ -1,8 +1,14 @@
-import { printChecks } from "@/lib/documents/checks"
+import { attendanceChecks } from "@/lib/attendance/checks"
+import { paperChecks, printChecks } from "@/lib/documents/checks"
 import type { CheckSet } from "@/lib/findings/schema"
+import { meetingChecks } from "@/lib/meetings/checks"
+import { noticeChecks } from "@/lib/notices/checks"
 import { conflictChecks } from "@/lib/occupancy/checks"
-import { seatingChecks } from "@/lib/seating/checks"
-import { taskChecks } from "@/lib/tasks/checks"
+import { peopleChecks } from "@/lib/people/checks"
+import { presenceChecks } from "@/lib/presence/checks"
+import { seatingChecks, stageChecks } from "@/lib/seating/checks"
+import { taskChecks, workChecks } from "@/lib/tasks/checks"
+import { wordingChecks } from "@/lib/wordings/checks"
 
 type Part<Set> = Set extends CheckSet<infer Snapshot, string> ? Snapshot : never
 
@@ -10,7 +16,30 @@ type Part<Set> = Set extends CheckSet<infer Snapshot, string> ? Snapshot : never
 export type EventSnapshot = Part<typeof conflictChecks> &
   Part<typeof seatingChecks> &
   Part<typeof taskChecks> &
-  Part<typeof printChecks>
+  Part<typeof printChecks> &
+  Part<typeof meetingChecks> &
+  Part<typeof peopleChecks> &
+  Part<typeof presenceChecks> &
+  Part<typeof noticeChecks> &
+  Part<typeof wordingChecks> &
+  Part<typeof stageChecks> &
+  Part<typeof workChecks> &
+  Part<typeof paperChecks> &
+  Part<typeof attendanceChecks>
 
 /** All checks. Add the set of a noun that gets its first checks here. Further checks of a noun need no change here. */
-export const CHECKS: readonly CheckSet<EventSnapshot>[] = [conflictChecks, seatingChecks, taskChecks, printChecks]
+export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
+  conflictChecks,
+  meetingChecks,
+  peopleChecks,
+  presenceChecks,
+  noticeChecks,
+  wordingChecks,
+  seatingChecks,
+  stageChecks,
+  taskChecks,
+  workChecks,
+  printChecks,
+  paperChecks,
+  attendanceChecks,
+]

@@ -29,6 +29,7 @@ import { recordPrint } from "./print-record"
 export type PrintedFile = { bytes: Buffer; fileName: string; contentType: string }
 export type PrintRefusal =
   | PlanRefusal
+  | { readonly code: "too_large_to_read_back" }
   | { readonly code: "nothing_to_print" }
   | { readonly code: "nothing_changed" }
   | { readonly code: "nobody_left" }

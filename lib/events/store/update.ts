@@ -6,6 +6,7 @@ import { type DaysRefusal, decideDays } from "../rules/days"
 import { mealWords } from "../rules/meal-words"
 import type { EventDetails, EventHead, EventRules, EventSettings } from "../schema"
 import { type DraftRefusal, openDraft } from "./draft"
+import { recountLeadTimes } from "./lead-times"
 
 export type UpdateEventRefusal = DraftRefusal | DaysRefusal | { readonly code: "zone_held_by_meetings" }
 
@@ -28,6 +29,7 @@ export async function updateEvent(
     if (timed > 0) return refuse({ code: "zone_held_by_meetings" })
     const after = { ...details, shortTitle: details.shortTitle || details.title.slice(0, 40) }
     await tx.event.update({ where: { id: eventId }, data: after })
+    await recountLeadTimes(tx, { ...after, id: eventId })
     await writeAudit(tx, actor, {
       eventId,
       action: "event.update",
@@ -52,8 +54,8 @@ export function updateSettings(
     const draft = await openDraft(tx, actor, eventId, "run")
     if (!draft.ok) return draft
     const { title, settings: before } = draft.value.event
-    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences } = before
-    const after = { ...settings, strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences }
+    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits } = before
+    const after = { ...settings, strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits }
     await tx.event.update({ where: { id: eventId }, data: { settings: after } })
     const subject = { kind: "event", id: eventId, title }
     await writeAudit(tx, actor, { eventId, action: "event.settings", subject, before, after })
@@ -89,7 +91,7 @@ export function updateRules(
 }
 
 /** Replaces a group of settings that has a page of its own, in the caller's transaction. Callers have locked the event. */
-export async function writeSettingsPart<Part extends "attendance" | "absences">(
+export async function writeSettingsPart<Part extends "attendance" | "absences" | "limits">(
   tx: Tx,
   actor: Actor,
   { id, title, settings }: EventHead,

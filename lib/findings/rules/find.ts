@@ -1,5 +1,6 @@
 import { byGravity, isShown, milder, SEVERITY_CHOICES, type Severity, type SeverityChoice } from "@/lib/kernel/severity"
-import type { Check, CheckSet, Finding, Found } from "../schema"
+import type { Check, CheckSet, Finding, Found, MendPage } from "../schema"
+import type { WorkArea } from "../schema/areas"
 
 /** Code of a check → the severity chosen by the office or an event. */
 export type Chosen = Readonly<Partial<Record<string, SeverityChoice>>>
@@ -31,26 +32,60 @@ const gravestOf = ({ judgeSaving }: Pick<CheckSet<never>, "judgeSaving">): Sever
 const byTime = (a: Finding, b: Finding): number =>
   (a.at ?? Number.POSITIVE_INFINITY) - (b.at ?? Number.POSITIVE_INFINITY) || 0
 
+const AREA_OF_PAGE: Partial<Record<MendPage, WorkArea>> = {
+  seating: "seats",
+  releases: "seats",
+  people: "seats",
+  print: "cards",
+}
+
+/** What each set found last, and in which parts. Parts are never changed, so the same ones give the same again. */
+export type FindMemory = Map<object, { readonly parts: readonly unknown[]; readonly found: readonly Found[] }>
+
+function foundBy<Snapshot extends object>(
+  set: CheckSet<Snapshot>,
+  snapshot: Snapshot,
+  memory?: FindMemory,
+): readonly Found[] {
+  const parts = set.needs.map((need) => snapshot[need])
+  const last = memory?.get(set)
+  if (last && parts.every((part, at) => part === last.parts[at])) return last.found
+  const found = set.find(snapshot)
+  memory?.set(set, { parts, found })
+  return found
+}
+
 /**
  * Runs the checks on a snapshot. Hidden findings are left out. The gravest come first, then by time.
- * Checks that need a missing part of the snapshot are skipped.
+ * Checks that need a missing part of the snapshot are skipped. With a `memory`, only sets whose parts are new are run.
  */
 export function findAll<Snapshot extends object>(
   sets: readonly CheckSet<Snapshot>[],
   snapshot: Partial<Snapshot>,
   chosen: Chosen,
+  memory?: FindMemory,
 ): Finding[] {
   const isWhole = (part: Partial<Snapshot>, needs: readonly (keyof Snapshot)[]): part is Snapshot =>
     needs.every((need) => part[need] !== undefined)
   const findings = sets.flatMap((set) => {
     if (!isWhole(snapshot, set.needs)) return []
-    return set.find(snapshot).flatMap((found): Finding[] => {
+    return foundBy(set, snapshot, memory).flatMap((found): Finding[] => {
       const check = set.checks[found.code]
       if (!check) throw new Error(`${set.noun} finds “${found.code}” but has no such check`)
       const severity = milder(severityOf(found, check, chosen), gravestOf(set))
       if (!isShown(severity)) return []
       const { atMost: _, ...told } = found
-      return [{ ...told, noun: set.noun, severity, mendedAt: check.mendedAt }]
+      const { source, mendedAt } = check
+      return [
+        {
+          ...told,
+          noun: set.noun,
+          severity,
+          mendedAt,
+          source,
+          area: found.area ?? check.area ?? AREA_OF_PAGE[mendedAt] ?? "venue",
+        },
+      ]
     })
   })
   return findings.sort((a, b) => byGravity(a, b) || byTime(a, b))

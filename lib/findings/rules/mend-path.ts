@@ -6,6 +6,14 @@ const PATHS: Readonly<Record<MendPage, (meetingId: string) => string>> = {
   seating: (meetingId) => `seating/${meetingId}`,
   releases: (meetingId) => `seating/${meetingId}/releases`,
   people: () => "people?need=presidium&sort=rank",
+  meetings: () => "schedule",
+  list: () => "people",
+  settings: () => "settings",
+  notices: () => "notices",
+  attendance: (meetingId) => `attendance/${meetingId}`,
+  rostrum: (meetingId) => `readiness?row=${meetingId}&area=seats`,
+  papers: (meetingId) => (meetingId ? `print?meeting=${meetingId}` : "print"),
+  wordings: () => "readiness/wordings",
   print: (meetingId) => `print?meeting=${meetingId}`,
 }
 

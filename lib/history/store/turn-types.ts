@@ -8,6 +8,7 @@ import type { TurnPeopleRefusal } from "@/lib/people/store/turn"
 import type { Tx } from "@/lib/platform/db"
 import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
 import type { ChangedSince, Overtaken } from "@/lib/steps/queries/later"
+import type { TaskRefusal } from "@/lib/tasks/store/write"
 
 import type { Turned } from "../schema"
 
@@ -17,6 +18,7 @@ export type TurnRefusal =
   | RuleRefusal
   | SeatingRefusal
   | TurnPeopleRefusal
+  | TaskRefusal
   | Overtaken
   | ChangedSince
   | { readonly code: "no_such_step" }

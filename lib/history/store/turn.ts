@@ -12,12 +12,14 @@ import type { Turned, TurnStep } from "../schema"
 import { turnMeetingStep } from "./turn-meetings"
 import { turnPeopleStep } from "./turn-people"
 import { turnSeatStep } from "./turn-seats"
+import { turnTaskStep } from "./turn-tasks"
 import type { Turn, TurnRefusal } from "./turn-types"
 
 /** Who takes the steps of an area back. */
 const TURNS: Readonly<Record<StepArea, Turn>> = {
   meetings: turnMeetingStep,
   seating: turnSeatStep,
+  tasks: turnTaskStep,
   people: turnPeopleStep,
 }
 

@@ -5,6 +5,7 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { movedMeetings } from "@/lib/meetings/rules/moved"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/meetings/schema"
+import { openTasksOfMeetings } from "@/lib/occupancy/queries/dependents"
 import { conflictPlanOf } from "@/lib/occupancy/queries/plan"
 import { findConflicts } from "@/lib/occupancy/rules/conflicts"
 import { planWith } from "@/lib/occupancy/rules/move-effect"
@@ -62,13 +63,15 @@ export async function newPlaces(before: Before, ask: ChangeAsk, now: Date, tx: T
   const arising = findConflicts(prepared.plan, prepared).filter(({ id }) => !known.has(id))
   const numbers = new Set(moved.meetings.flatMap(({ id }) => Array.from(prepared.peopleOf(id))))
   const { people } = indexRoster(before.participants)
+  const moving = (await openTasksOfMeetings(event.id, tx)).filter(
+    ({ meetingId, dueAt }) => dueAt && later.includes(meetingId),
+  )
   return {
     lines: {
       places,
       nowhere: moved.nowhere,
-      deadlines: await tx.task.count({
-        where: { meetingId: { in: later }, status: { not: "DONE" }, dueAt: { not: null } },
-      }),
+      deadlines: moving.length,
+      deadlineOwners: [...new Set(moving.flatMap(({ owner }) => owner ?? []))],
       halls: await hallLines(before, moved.meetings, tx),
       conflicts: arising.slice(0, LISTED).map((finding) => findingSentence(finding, prepared)),
     },

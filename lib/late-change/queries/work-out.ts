@@ -61,6 +61,7 @@ const NO_LINES = {
   conflicts: [],
   nowhere: [],
   deadlines: 0,
+  deadlineOwners: [],
 }
 
 /**

@@ -72,6 +72,7 @@ type PlacesLines = {
   readonly conflicts: readonly Sentence[]
   /** Unfinished tasks whose deadlines move with their meetings. */
   readonly deadlines: number
+  readonly deadlineOwners: readonly string[]
   /** Meetings for which no place was found. */
   readonly nowhere: readonly MeetingTouched[]
 }

@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { WorkedOut } from "../queries/work-out"
@@ -19,7 +20,17 @@ export async function raiseCardTasks(
   for (const { meetingId, meetings, cards, owner, dueAt } of lines.cardTasks) {
     const title = t("cardTask", { name: subject.name, meetings, cards })
     const ownerId = owner?.id ?? null
-    const data = { eventId: event.id, meetingId, kind: "OTHER", title, ownerId, dueAt, priority: 1 }
+    const data = {
+      eventId: event.id,
+      meetingId,
+      kind: "OTHER",
+      area: "cards",
+      title,
+      ownerId,
+      assignedAt: clock.now(),
+      dueAt,
+      priority: 1,
+    }
     const task = await tx.task.create({ data, select: { id: true } })
     await writeAudit(tx, actor, {
       eventId: event.id,

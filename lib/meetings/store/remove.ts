@@ -12,7 +12,7 @@ import { expectCurrent, openMeetings } from "./open"
 /** False when something goes with the meeting that could not be brought back with it. */
 const hasOnlyItself = async (tx: Tx, id: string): Promise<boolean> => {
   const none = { none: {} }
-  const alone = { seatingPlan: null, confirmation: null, tasks: none, notices: none, presence: none }
+  const alone = { seatingPlan: null, confirmation: null, tasks: none, notices: none, presence: none, wordings: none }
   return (await tx.meeting.count({ where: { id, ...alone } })) > 0
 }
 

@@ -15,6 +15,14 @@ async function publishedMeetings(eventId: string, tx: Tx = db()): Promise<Publis
   return row ? { number: row.number, meetingIds: new Set(row.ids ?? []) } : null
 }
 
+/** The unfinished tasks of an event's meetings with the names of their owners, soonest first. Callers check permissions. */
+export const openTasksOfMeetings = (eventId: string, tx: Tx) => tx.$queryRaw<
+  { meetingId: string; title: string; dueAt: Date | null; owner: string | null }[]
+>`
+  SELECT "meetingId", title, "dueAt", (SELECT person.name FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
+    WHERE place.id = task."ownerId") AS owner
+  FROM "Task" task WHERE "eventId" = ${eventId} AND "meetingId" IS NOT NULL AND status <> 'DONE' ORDER BY "dueAt", id`
+
 /**
  * What depends on each meeting of an event: seats, open tasks, notices, prints, the published version, the approval of
  * its room. Seven small reads for any number of meetings. Callers check permissions.
@@ -32,11 +40,7 @@ export async function dependentsOf(
     _count: true,
   })
   const seatsOf = new Map(seated.map(({ planId, _count }) => [planId, _count]))
-  const tasks = await tx.task.findMany({
-    where: { ...mine, status: { notIn: ["DONE"] } },
-    select: { meetingId: true, title: true },
-    orderBy: [{ dueAt: "asc" }, { id: "asc" }],
-  })
+  const tasks = await openTasksOfMeetings(eventId, tx)
   const notices = await tx.notice.groupBy({ by: ["meetingId"], where: mine, _count: true })
   const prints = await tx.printRecord.groupBy({ by: ["meetingId"], where: mine, _count: true })
   const confirmations = await tx.roomConfirmation.findMany({
@@ -51,7 +55,11 @@ export async function dependentsOf(
   }
   for (const id of published?.meetingIds ?? []) put(id, () => ({ published: true }))
   for (const { id, meetingId } of plans) put(meetingId, () => ({ seats: seatsOf.get(id) ?? 0 }))
-  for (const { meetingId, title } of tasks) put(meetingId, (one) => ({ tasks: [...one.tasks, title] }))
+  for (const { meetingId, title, owner } of tasks)
+    put(meetingId, (one) => ({
+      tasks: [...one.tasks, title],
+      owners: owner ? [...new Set(one.owners).add(owner)] : one.owners,
+    }))
   for (const { meetingId, _count } of notices) put(meetingId, () => ({ notices: _count }))
   for (const { meetingId, _count } of prints) put(meetingId, () => ({ prints: _count }))
   for (const { meetingId, roomId, startsAt, endsAt } of confirmations)

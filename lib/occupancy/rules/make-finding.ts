@@ -1,6 +1,6 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Severity } from "@/lib/kernel/severity"
 import type { Finding, FindingData, FindingPair } from "../schema"
-import { fingerprint } from "./key"
 import type { Prepared } from "./prepare"
 import { judgedSeverity, ruleOf, severityIn } from "./severity"
 

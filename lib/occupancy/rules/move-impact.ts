@@ -6,6 +6,8 @@ export type Dependents = {
   seats: number
   /** Titles of its unfinished tasks. */
   tasks: readonly string[]
+  /** The names of their owners. */
+  owners?: readonly string[]
   /** Notices sent about it. */
   notices: number
   /** Printed cards, slips and sheets that show it. */
@@ -23,6 +25,8 @@ export type MoveImpact = {
   seats: number
   /** Seats were assigned in another room and will be lost. */
   otherRoom: boolean
+  /** Whose deadlines move; undefined = nobody's. */
+  owners?: readonly string[]
   tasks: readonly string[]
   notices: number
   prints: number
@@ -45,6 +49,7 @@ export function moveImpact(
 ): MoveImpact {
   const sum = { seats: 0, otherRoom: false, notices: 0, prints: 0, published: 0, lapsing: 0 }
   const tasks: string[] = []
+  const owners: string[] = []
   for (const meeting of moved) {
     const now = before(meeting.id)
     const { from, to, roomId } = meeting
@@ -57,8 +62,9 @@ export function moveImpact(
     sum.published += one.published ? 1 : 0
     if (confirmed && (confirmed.roomId !== roomId || confirmed.from !== from || confirmed.to !== to)) sum.lapsing += 1
     tasks.push(...one.tasks)
+    if (now?.from !== from) owners.push(...(one.owners ?? []))
   }
-  return { ...sum, tasks }
+  return { ...sum, tasks, owners: owners.length > 0 ? [...new Set(owners)] : undefined }
 }
 
 /**

@@ -19,6 +19,7 @@ const check = (severity: SeverityChoice, source: string, facts: Omit<ConflictChe
   severity,
   source,
   mendedAt: "schedule",
+  area: facts.part === "people" ? "people" : facts.part === "meals" ? "logistics" : "venue",
   ...facts,
 })
 
@@ -38,7 +39,10 @@ export const CONFLICT_CHECKS: Readonly<Record<FindingKind, ConflictCheck>> = {
   child_against_parent: check("blocksPublishing", "handbook 8", { part: "tree", solvedBy: TIME }),
   no_room: check("warning", "handbook 2", { part: "fit", solvedBy: ROOM, needs: ["rooms"], sessionsOnly: true }),
   people_unknown: check("warning", "handbook 23", { part: "fit", solvedBy: [], needs: ["roster"], sessionsOnly: true }),
-  equipment_missing: check("blocksPublishing", "handbook 4", { part: "fit", solvedBy: ROOM, needs: ["rooms"] }),
+  equipment_missing: {
+    ...check("blocksPublishing", "handbook 4", { part: "fit", solvedBy: ROOM, needs: ["rooms"] }),
+    area: "equipment",
+  },
   order_broken: check("blocksPublishing", "handbook 12, 13", { part: "order", solvedBy: TIME, sessionsOnly: true }),
   break_too_short: check("warning", "handbook 16", { part: "meals", solvedBy: TIME, sessionsOnly: true }),
   day_off: check("warning", "handbook 15", { part: "fit", solvedBy: TIME, sessionsOnly: true }),

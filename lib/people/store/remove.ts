@@ -18,7 +18,7 @@ async function withAppointments(tx: Tx, personIds: string[]): Promise<string[]> 
 /** True when nothing would be deleted with any of these people that could not be brought back with them. */
 export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boolean> {
   const none = { none: {} }
-  const tasks = { ownedTasks: none, helpedTasks: none }
+  const tasks = { ownedTasks: none, helpedTasks: none, backedTasks: none, ledTasks: none, ownedAreas: none }
   const said = { receipts: none, presence: none, links: none, substitutes: none, represents: none, standsForId: null }
   const where = { id: { in: [...ids] }, seats: none, scopes: none, card: null, mandateChanges: none, ...tasks, ...said }
   return (await tx.participation.count({ where })) === new Set(ids).size

@@ -54,7 +54,7 @@ function withLongNumbers(entry: Entry, view: DataView, from: number, to: number)
   return whole
 }
 
-function directoryOf(bytes: Uint8Array, view: DataView): Map<string, Entry> {
+function directoryOf(bytes: Uint8Array, view: DataView, most: number): Map<string, Entry> {
   const directory = startOfDirectory(view)
   const entries = new Map<string, Entry>()
   let { at } = directory
@@ -80,7 +80,7 @@ function directoryOf(bytes: Uint8Array, view: DataView): Map<string, Entry> {
       extra + extraLength,
     )
     total += entry.unpacked
-    if (total > MAX_UNPACKED_BYTES) unreadable({ code: "file_unpacks_too_big", limitMb: MAX_UNPACKED_BYTES / 1048576 })
+    if (total > most) unreadable({ code: "file_unpacks_too_big", limitMb: most / 1048576 })
     entries.set(name.replaceAll("\\", "/").replace(/^\/+/, ""), entry)
     at += 46 + skip
   }
@@ -91,10 +91,10 @@ function directoryOf(bytes: Uint8Array, view: DataView): Map<string, Entry> {
  * Opens a zip in memory. Protects against zip bombs: the declared sizes are summed before anything is inflated, and no
  * entry may inflate beyond its declared size.
  */
-export function openZip(bytes: Uint8Array): Zip {
+export function openZip(bytes: Uint8Array, most = MAX_UNPACKED_BYTES): Zip {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (view.byteLength < 22) broken()
-  const entries = directoryOf(bytes, view)
+  const entries = directoryOf(bytes, view, most)
   const read = (name: string): string | null => {
     const entry = entries.get(name)
     if (!entry) return null

@@ -24,6 +24,7 @@ export function stepText(step: StepHead, { t, fields, locale, zone }: StepWordin
   const named = who.length > 0 ? listed(who, locale) : title || t("someone")
   return messageWith(t, `steps.${code}`, {
     title,
+    count,
     place: [time, room].filter(Boolean).join(" "),
     who: count > (who.length || NAMED) ? t("many", { who: named, count }) : named,
     fields: listed(

@@ -1,175 +1,159 @@
+import type { z } from "zod"
 import { writeAudit } from "@/lib/audit/store"
-import { openDraft } from "@/lib/events/store/draft"
+import { worksFor } from "@/lib/events/rules/lead-time"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { daysLater } from "@/lib/kernel/zoned"
+import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
-import { workingDay } from "@/lib/office/rules/working-day"
-import { inTransaction, type Tx } from "@/lib/platform/db"
-import { missingKeyTasks } from "../rules"
-import type { AssignOwnerAsk, CreateTaskAsk, TaskAsk, TemplateAsk, UpdateTaskAsk } from "../schema"
+import { newId } from "@/lib/platform/new-id"
+import { heldOf } from "@/lib/presence/rules/meeting-lists"
+import { areaLeadsOf } from "../queries/tasks"
+import { missingKeyTasks } from "../rules/key-tasks"
+import { blankTask, changedTask, withAreaLead, workersOf, worksOn } from "../rules/task"
+import {
+  type AssignOwnerAsk,
+  type areaLeadsAsk,
+  type CreateTaskAsk,
+  editTasksAsk,
+  type handOverAsk,
+  type TaskAsk,
+  type TaskRecord,
+  type TemplateAsk,
+  type UpdateTaskAsk,
+} from "../schema"
+import { checkTaskPeople, type OpenTasks, planTasks } from "./write"
 
-type Bindings = { meetingId: string | null; ownerId: string | null; helperIds: readonly string[] }
+const NO_SUCH_TASK = refuse({ code: "no_such_task" })
 
-/** Checks that the meeting and the people belong to this event, and that owner and helpers are staff (check 68). */
-async function checkBindings(tx: Tx, eventId: string, ask: Bindings) {
-  if (ask.meetingId && !(await tx.meeting.findFirst({ where: { id: ask.meetingId, eventId }, select: { id: true } }))) {
-    return refuse({ code: "no_such_meeting" })
-  }
-  const people = [...new Set([...(ask.ownerId ? [ask.ownerId] : []), ...ask.helperIds])]
-  const found = await tx.participation.findMany({ where: { id: { in: people }, eventId }, select: { category: true } })
-  if (found.length !== people.length) return refuse({ code: "no_such_person" })
-  if (found.some((person) => person.category !== "STAFF")) return refuse({ code: "owner_not_staff" })
-  return accept(null)
+/** These tasks of the event; null when one of them is not. */
+function tasksAmong({ tasks }: OpenTasks, ids: readonly string[]) {
+  const wanted = new Set(ids)
+  const found = tasks.filter(({ id }) => wanted.has(id))
+  return found.length === wanted.size ? found : null
 }
 
-const helperRows = (helperIds: readonly string[], ownerId: string | null) =>
-  [...new Set(helperIds)].filter((id) => id !== ownerId).map((participationId) => ({ participationId }))
-
-/** Creates a task. Refusals: no_such_event, not_allowed, no_such_meeting, no_such_person, owner_not_staff. */
-export const createTask = (actor: Actor, ask: CreateTaskAsk): Promise<Outcome<{ id: string }>> =>
-  inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, ask.eventId, "tasks")
-    if (!draft.ok) return draft
-    const bound = await checkBindings(tx, ask.eventId, ask)
-    if (!bound.ok) return bound
-    const { helperIds, ...fields } = ask
-    const task = await tx.task.create({ data: { ...fields, helpers: { create: helperRows(helperIds, ask.ownerId) } } })
-    await writeAudit(tx, actor, {
-      eventId: ask.eventId,
-      action: "task.create",
-      subject: { kind: "task", id: task.id, title: task.title },
-      after: ask,
-    })
-    return accept({ id: task.id })
+/** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */
+export const createTask = (actor: Actor, { eventId, ...fields }: CreateTaskAsk) =>
+  planTasks(actor, eventId, "task.create", async (open) => {
+    const task = changedTask(blankTask(newId(), fields.kind), fields, open.now)
+    return tasksAmong(open, task.afterIds) ? accept({ put: [task], told: { id: task.id } }) : NO_SUCH_TASK
   })
 
 /** Changes a task. Refuses `changed_meanwhile` when somebody else has changed it since `revision`. */
-export const updateTask = (actor: Actor, ask: UpdateTaskAsk): Promise<Outcome<null>> =>
-  inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, ask.eventId, "tasks")
-    if (!draft.ok) return draft
-    const before = await tx.task.findFirst({
-      where: { id: ask.taskId, eventId: ask.eventId },
-      include: { helpers: true },
-    })
-    if (!before) return refuse({ code: "no_such_task" })
-    if (before.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
-    const bound = await checkBindings(tx, ask.eventId, ask)
-    if (!bound.ok) return bound
-    const { eventId, taskId, revision, helperIds, ...fields } = ask
-    await tx.task.update({
-      where: { id: taskId },
-      data: {
-        ...fields,
-        revision: revision + 1,
-        helpers: { deleteMany: {}, create: helperRows(helperIds, ask.ownerId) },
-      },
-    })
-    await writeAudit(tx, actor, {
-      eventId,
-      action: "task.update",
-      subject: { kind: "task", id: taskId, title: ask.title },
-      before: {
-        title: before.title,
-        standard: before.standard,
-        meetingId: before.meetingId,
-        ownerId: before.ownerId,
-        dueAt: before.dueAt?.toISOString() ?? null,
-        priority: before.priority,
-        helperIds: before.helpers.map((helper) => helper.participationId),
-      },
-      after: { ...fields, helperIds },
-    })
-    return accept(null)
+export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields }: UpdateTaskAsk) =>
+  planTasks(actor, eventId, "task.update", async (open) => {
+    const [task] = tasksAmong(open, [taskId]) ?? []
+    if (!task || !tasksAmong(open, fields.afterIds ?? [])) return NO_SUCH_TASK
+    return task.revision === revision
+      ? accept({ put: [changedTask(task, fields, open.now)] })
+      : refuse({ code: "changed_meanwhile" })
   })
 
-/** Assigns tasks to one owner, or removes the owner with null. All or none. */
-export const assignOwner = (actor: Actor, ask: AssignOwnerAsk): Promise<Outcome<{ tasks: number }>> =>
-  inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, ask.eventId, "tasks")
-    if (!draft.ok) return draft
-    const bound = await checkBindings(tx, ask.eventId, { meetingId: null, ownerId: ask.ownerId, helperIds: [] })
-    if (!bound.ok) return bound
-    const tasks = await tx.task.findMany({ where: { id: { in: ask.taskIds }, eventId: ask.eventId } })
-    if (tasks.length !== new Set(ask.taskIds).size) return refuse({ code: "no_such_task" })
-    for (const task of tasks) {
-      await tx.task.update({
-        where: { id: task.id },
-        data: {
-          ownerId: ask.ownerId,
-          status: task.status === "DONE" ? "DONE" : "OPEN",
-          acceptedAt: null,
-          revision: { increment: 1 },
-          helpers: { deleteMany: { participationId: ask.ownerId ?? "" } },
-        },
+/** Assigns tasks to one owner, or removes the owner with null. */
+export const assignOwner = (actor: Actor, { eventId, taskIds, ownerId }: AssignOwnerAsk) =>
+  planTasks(actor, eventId, "task.assign", async (open) => {
+    const put = tasksAmong(open, taskIds)?.map((task) => changedTask(task, { ownerId }, open.now))
+    return put ? accept({ put }) : NO_SUCH_TASK
+  })
+
+/** Changes or deletes several tasks. */
+export const editTasks = (actor: Actor, { eventId, taskIds, remove, days, ...given }: z.output<typeof editTasksAsk>) =>
+  planTasks(actor, eventId, remove ? "task.delete" : "task.update", async (open) => {
+    const tasks = tasksAmong(open, taskIds)
+    if (!tasks) return NO_SUCH_TASK
+    if (remove) return accept({ drop: tasks.map(({ id }) => id) })
+    const change = {
+      backupId: given.backupId ?? undefined,
+      leaderId: given.leaderId ?? undefined,
+      area: given.area || undefined,
+      priority: Number(given.priority) || undefined,
+    }
+    const moved = ({ dueAt }: TaskRecord) => dueAt && daysLater(new Date(dueAt), days, open.event.zone).toISOString()
+    return accept({ put: tasks.map((task) => changedTask(task, { ...change, dueAt: moved(task) }, open.now)) })
+  })
+
+export const deleteTask = (actor: Actor, { eventId, taskId }: TaskAsk) =>
+  editTasks(actor, editTasksAsk.parse({ eventId, taskIds: [taskId], remove: true }))
+
+/**
+ * 移交: takes somebody off all their unfinished tasks and areas. What they own goes to `toId`, or else to each task's backup. Refuses
+ * tasks_without_backup with their titles, and nothing_to_hand_over.
+ */
+export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z.output<typeof handOverAsk>) =>
+  planTasks(actor, eventId, "task.hand_over", async ({ tx, tasks, now }) => {
+    const theirs = tasks.filter((task) => task.status !== "DONE" && worksOn(task, fromId))
+    if (theirs.length === 0 || toId === fromId) return refuse({ code: "nothing_to_hand_over" })
+    const stranded = theirs.filter(({ ownerId, backupId }) => ownerId === fromId && !(toId ?? backupId))
+    if (stranded.length > 0)
+      return refuse({
+        code: "tasks_without_backup",
+        count: stranded.length,
+        names: stranded.slice(0, 5).map(({ title }) => title),
       })
-      await writeAudit(tx, actor, {
-        eventId: ask.eventId,
-        action: "task.assign",
-        subject: { kind: "task", id: task.id, title: task.title },
-        before: { ownerId: task.ownerId },
-        after: { ownerId: ask.ownerId },
+    const instead = (id: string | null) => (id === fromId ? toId : id)
+    const put = theirs.map((task) => {
+      const ownerId = task.ownerId === fromId ? (toId ?? task.backupId) : task.ownerId
+      return changedTask(
+        task,
+        { ownerId, backupId: instead(task.backupId), helperIds: task.helperIds.flatMap((id) => instead(id) ?? []) },
+        now,
+      )
+    })
+    const known = await checkTaskPeople(tx, eventId, toId ? [toId] : [], [])
+    if (!known.ok) return known
+    // Otherwise the board would go on naming them as the one to call.
+    for (const lead of await areaLeadsOf(eventId, tx)) {
+      if (lead.ownerId !== fromId && lead.backupId !== fromId) continue
+      const ownerId = lead.ownerId === fromId ? (toId ?? lead.backupId) : lead.ownerId
+      const backupId = instead(lead.backupId)
+      await tx.areaLead.updateMany({
+        where: { eventId, area: lead.area },
+        data: { ownerId, backupId: backupId === ownerId ? null : backupId },
       })
     }
-    return accept({ tasks: tasks.length })
+    return accept({ put, reason })
   })
 
-export const deleteTask = (actor: Actor, ask: TaskAsk): Promise<Outcome<null>> =>
-  inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, ask.eventId, "tasks")
-    if (!draft.ok) return draft
-    const task = await tx.task.findFirst({ where: { id: ask.taskId, eventId: ask.eventId } })
-    if (!task) return refuse({ code: "no_such_task" })
-    await tx.task.delete({ where: { id: task.id } })
+/** 板块分工: names who answers for each area, and gives them the empty places of its unfinished tasks. */
+export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof areaLeadsAsk>) =>
+  planTasks(actor, eventId, "task.assign", async ({ tx, event, tasks, now }) => {
+    const known = await checkTaskPeople(
+      tx,
+      eventId,
+      leads.flatMap((lead) => workersOf({ ...lead, helperIds: [] })),
+      leads.flatMap(({ leaderId }) => leaderId ?? []),
+    )
+    if (!known.ok) return known
+    await tx.areaLead.deleteMany({ where: { eventId } })
+    await tx.areaLead.createMany({ data: leads.map((lead) => ({ ...lead, eventId })), skipDuplicates: true })
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
-      action: "task.delete",
-      subject: { kind: "task", id: task.id, title: task.title },
-      before: { title: task.title, ownerId: task.ownerId, status: task.status, result: task.result },
+      eventId,
+      action: "task.leads",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after: { _leads: leads },
     })
-    return accept(null)
+    return accept({ put: tasks.map((task) => withAreaLead(task, leads, now)) })
   })
 
 /** Adds the missing key tasks of all plenaries. `titles`: their titles in the office's language. */
-export const applyKeyTasks = (
-  actor: Actor,
-  ask: TemplateAsk & { titles: Record<string, string> },
-): Promise<Outcome<{ added: number }>> =>
-  inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, ask.eventId, "tasks")
-    if (!draft.ok) return draft
-    const meetings = await tx.meeting.findMany({
-      where: { eventId: ask.eventId },
-      select: { id: true, title: true, kind: true, startsAt: true, cancelledAt: true },
-    })
-    const tasks = await tx.task.findMany({
-      where: { eventId: ask.eventId },
-      select: { meetingId: true, kind: true, ownerId: true },
-    })
-    const { zone, startsOn, endsOn } = draft.value.event
-    const { ownDays } = await officeSettingsOf(tx)
-    const missing = missingKeyTasks(
-      meetings.map(({ cancelledAt, ...meeting }) => ({ ...meeting, cancelled: cancelledAt !== null })),
-      tasks.map((task) => ({ ...task, kind: task.kind as "OTHER" })),
-      { zone, works: (day) => (startsOn <= day && day <= endsOn) || workingDay(day, ownDays).works },
+export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateAsk & { titles: Record<string, string> }) =>
+  planTasks(actor, eventId, "task.template", async ({ tx, event, tasks, now }) => {
+    const meetings = (await meetingPlansOf(eventId, tx)).map((meeting) => ({ ...meeting, ...heldOf(meeting) }))
+    const leads = await areaLeadsOf(eventId, tx)
+    const calendar = { zone: event.zone, works: worksFor(event, (await officeSettingsOf(tx)).ownDays) }
+    const put = missingKeyTasks(meetings, tasks, calendar).map(({ meetingId, kind, dueAt }) =>
+      withAreaLead(
+        {
+          ...blankTask(newId(), kind),
+          meetingId,
+          title: titles[kind] ?? kind,
+          dueAt: dueAt?.toISOString() ?? null,
+          priority: 1,
+        },
+        leads,
+        now,
+      ),
     )
-    await tx.task.createMany({
-      data: missing.map((task) => ({
-        eventId: ask.eventId,
-        meetingId: task.meetingId,
-        kind: task.kind,
-        title: ask.titles[task.kind] ?? task.kind,
-        dueAt: task.dueAt,
-        priority: 1,
-      })),
-    })
-    if (missing.length > 0) {
-      await writeAudit(tx, actor, {
-        eventId: ask.eventId,
-        action: "task.template",
-        subject: { kind: "event", id: ask.eventId, title: draft.value.event.title },
-        after: { added: missing.length },
-      })
-    }
-    return accept({ added: missing.length })
+    return accept({ put, told: { added: put.length } })
   })

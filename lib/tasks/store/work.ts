@@ -1,65 +1,127 @@
-import { writeAudit } from "@/lib/audit/store"
-import { eventFor } from "@/lib/events/queries/access"
+import { linkTokensFor } from "@/lib/accounts/store/links"
+import { writeAudit, writeAudits } from "@/lib/audit/store"
+import { maySeeEvent } from "@/lib/events/policy"
+import { lockForDay } from "@/lib/events/store/lock"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { storable } from "@/lib/kernel/storable"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { mayWorkOn } from "../policy"
-import type { FinishTaskAsk, TaskAsk } from "../schema"
+import { mayPlanTasks } from "../policy"
+import { placesWithTasks } from "../queries/tasks"
+import { checkResult, pictureType, worksOn } from "../rules/task"
+import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
 
-/** Locks the task, if the actor may work on it: its owner, its helpers, or those who plan tasks. */
-async function lockTask(tx: Tx, actor: Actor, ask: TaskAsk) {
-  const access = await eventFor(actor, ask.eventId, tx)
-  if (!access) return refuse({ code: "no_such_event" })
-  await tx.$queryRaw`SELECT 1 FROM "Task" WHERE id = ${ask.taskId} FOR UPDATE`
-  const task = await tx.task.findFirst({
-    where: { id: ask.taskId, eventId: ask.eventId },
-    include: {
-      owner: { select: { personId: true } },
-      helpers: { select: { participation: { select: { personId: true } } } },
-    },
+const LARGEST_FILE_MB = 8
+const MOST_FILES = 5
+
+/** Locks the event and tells who the actor is in it: their own place on the list, and whether they plan tasks. */
+async function workerIn(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<{ id: string; plans: boolean }>> {
+  if (actor.kind === "delegate") {
+    await tx.$queryRaw`SELECT 1 FROM "Event" WHERE id = ${actor.eventId} FOR NO KEY UPDATE`
+    return accept({ id: actor.participationId, plans: false })
+  }
+  const access = await lockForDay(tx, actor, eventId, maySeeEvent)
+  if (!access.ok) return access
+  const place = await tx.participation.findFirst({
+    where: { eventId, person: { users: { some: { id: actorId(actor) } } } },
+    select: { id: true },
   })
-  if (!task) return refuse({ code: "no_such_task" })
-  const user =
-    actor.kind === "user" ? await tx.user.findUnique({ where: { id: actor.id }, select: { personId: true } }) : null
-  const workers = [
-    ...(task.owner ? [task.owner.personId] : []),
-    ...task.helpers.map((helper) => helper.participation.personId),
-  ]
-  if (!mayWorkOn(actor, access.membership, user?.personId ?? null, workers)) return refuse({ code: "not_allowed" })
-  if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
-  return accept(task)
+  return accept({ id: place?.id ?? "", plans: mayPlanTasks(actor, access.value.membership) })
 }
 
-const step = (action: string, ask: TaskAsk, actor: Actor, data: Prisma.TaskUpdateInput, after: Prisma.InputJsonValue) =>
-  inTransaction(async (tx) => {
-    const found = await lockTask(tx, actor, ask)
-    if (!found.ok) return found
-    await tx.task.update({ where: { id: ask.taskId }, data: { ...data, revision: { increment: 1 } } })
+type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
+
+/** A step of the work on a task, by its owner, backup or helpers, or by those who plan tasks. `decide` returns null when it is made already. */
+const step = (
+  action: string,
+  actor: Actor,
+  { eventId, taskId: id }: TaskAsk,
+  decide: (task: Prisma.TaskModel, tx: Tx) => Promise<Outcome<Next | null>>,
+) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
+    if (!task) return refuse({ code: "no_such_task" })
+    const theirs = worksOn({ ...task, helperIds: task.helpers.map((one) => one.participationId) }, worker.value.id)
+    if (!theirs && !worker.value.plans)
+      return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
+    if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
+    const next = await decide(task, tx)
+    if (!next.ok || !next.value) return next.ok ? accept(null) : next
+    const { status, result } = await tx.task.update({
+      where: { id },
+      data: { ...next.value, revision: { increment: 1 } },
+    })
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId,
       action,
-      subject: { kind: "task", id: ask.taskId, title: found.value.title },
-      before: { status: found.value.status, result: found.value.result },
-      after,
+      subject: { kind: "task", id, title: task.title },
+      before: pick(task, ["status", "result"]),
+      after: { status, result },
     })
     return accept(null)
   })
 
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
-export const acceptTask = (actor: Actor, ask: TaskAsk, now: Date): Promise<Outcome<null>> =>
-  step("task.accept", ask, actor, { status: "ACCEPTED", acceptedAt: now }, { status: "ACCEPTED" })
-
-/** 办结: finishes a task. Requires the result as text (handbook §0.6 no. 52). */
-export const finishTask = (actor: Actor, ask: FinishTaskAsk, now: Date): Promise<Outcome<null>> =>
-  step(
-    "task.finish",
-    ask,
-    actor,
-    { status: "DONE", doneAt: now, result: ask.result },
-    { status: "DONE", result: ask.result },
+export const acceptTask = (actor: Actor, ask: TaskAsk, now: Date) =>
+  step("task.accept", actor, ask, async ({ status }) =>
+    accept(status === "OPEN" ? { status: "ACCEPTED", acceptedAt: now } : null),
   )
 
+/** Accepts all tasks of an event that the actor owns. */
+export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const data = { status: "ACCEPTED", acceptedAt: now, revision: { increment: 1 } } as const
+    const tasks = await tx.task.updateManyAndReturn({
+      where: { eventId, ownerId: worker.value.id, status: "OPEN" },
+      data,
+    })
+    await writeAudits(
+      tx,
+      actor,
+      tasks.map(({ id, title }) => ({
+        eventId,
+        action: "task.accept",
+        subject: { kind: "task", id, title },
+        after: { status: data.status },
+      })),
+    )
+    return tasks.length > 0 ? accept(null) : refuse({ code: "no_such_task" })
+  })
+
+/** 办结, with what the task asks for (handbook §0.6 no. 52). Refuses task_file_too_big, changed_meanwhile, and as `checkResult`. */
+export async function finishTask(
+  actor: Actor,
+  { result, file, ...ask }: FinishTaskAsk,
+  now: Date,
+): Promise<Outcome<null>> {
+  const bytes = file && new Uint8Array(await file.arrayBuffer())
+  return step("task.finish", actor, ask, async ({ id: taskId, proof, status }, tx) => {
+    if (status === "DONE") return refuse({ code: "changed_meanwhile" })
+    const sound = checkResult(proof, result, bytes !== undefined && pictureType(bytes) !== null)
+    if (!sound.ok) return sound
+    if (file && bytes) {
+      if (bytes.length > LARGEST_FILE_MB * 2 ** 20 || (await tx.taskFile.count({ where: { taskId } })) >= MOST_FILES)
+        return refuse({ code: "task_file_too_big", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
+      await tx.taskFile.create({ data: { taskId, name: storable(file.name.slice(-100)), bytes }, select: { id: true } })
+    }
+    return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
+  })
+}
+
 /** Reopens a finished task. Its result stays in the audit log. */
-export const reopenTask = (actor: Actor, ask: TaskAsk): Promise<Outcome<null>> =>
-  step("task.reopen", ask, actor, { status: "OPEN", doneAt: null, acceptedAt: null }, { status: "OPEN" })
+export const reopenTask = (actor: Actor, ask: TaskAsk) =>
+  step("task.reopen", actor, ask, async () => accept({ status: "OPEN", doneAt: null, doneBy: "", acceptedAt: null }))
+
+/** The path of the user's own page of tasks in an event, which has their calendar. Refuses no_such_task when they have none there. */
+export async function ownTaskPage(actor: UserActor, { eventId }: TemplateAsk): Promise<Outcome<{ path: string }>> {
+  const place = (await placesWithTasks(actor))?.find((one) => one.eventId === eventId)
+  if (!place) return refuse({ code: "no_such_task" })
+  const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])
+  return links.ok ? accept({ path: `${links.value[0]?.path}/tasks` }) : links
+}

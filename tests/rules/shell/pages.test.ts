@@ -16,6 +16,7 @@ const ALL = [
   "change",
   "attendance",
   "absences",
+  "readiness",
 ]
 
 describe("everybody sees the pages that are their business", () => {
@@ -23,11 +24,11 @@ describe("everybody sees the pages that are their business", () => {
     ["ADMINISTRATOR", [], ALL],
     ["ORGANISER", [], ALL],
     ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences"].includes(page))],
-    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance"]],
+    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness"]],
     [
       "CLERK",
       ["people", "notices"],
-      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance"],
+      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance", "readiness"],
     ],
     ["DOOR", [], ["overview", "people", "schedule", "seating", "attendance"]],
   ] as const)("%s in charge of %j", (role, areas, pages) => {

@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest"
 import { instantOf, stampOf } from "@/lib/kernel/zoned"
-import { isOverdue, keyTaskGaps, type MeetingForTasks, missingKeyTasks, type TaskForRules } from "@/lib/tasks/rules"
+import {
+  isOverdue,
+  keyTaskGaps,
+  type MeetingForTasks,
+  missingKeyTasks,
+  type TaskForRules,
+} from "@/lib/tasks/rules/key-tasks"
 
 const plenary: MeetingForTasks = {
   id: "m1",

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { myTasks, tasksFor } from "@/lib/tasks/queries"
+import { myTasks, tasksFor } from "@/lib/tasks/queries/tasks"
 import { applyKeyTasks, assignOwner, createTask, updateTask } from "@/lib/tasks/store/plan"
 import { acceptTask, finishTask } from "@/lib/tasks/store/work"
 import { freshDatabase } from "@/tests/support/database"

@@ -55,6 +55,8 @@ export const otherInputs: Record<string, Trial> = {
 /** What each form of a delegate's pages is tried with. */
 export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   "check-in": { code: "000000" },
+  "accept-tasks": {},
+  "finish-task": { taskId, result: "已发完" },
   acknowledge: { version: "1" },
   answer: { recipientId, version: "0", answer: "ATTEND" },
   leave: { scope: `meeting:${meetingId}`, reason: "住院", version: "0" },

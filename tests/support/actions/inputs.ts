@@ -3,6 +3,7 @@ import { dayInputs } from "./inputs-day"
 import { meetingInputs } from "./inputs-meetings"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
+import { readinessInputs } from "./inputs-readiness"
 import { roomInputs } from "./inputs-rooms"
 import { seatingInputs } from "./inputs-seating"
 import type { Visitor } from "./world"
@@ -32,4 +33,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...roomInputs,
   ...otherInputs,
   ...dayInputs,
+  ...readinessInputs,
 }

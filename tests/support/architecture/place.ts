@@ -35,10 +35,10 @@ export const FLOORS: readonly (readonly string[])[] = [
   ["notices"],
   // Rooms of the ordinary week; whoever is concerned is told through the outbox of the notices.
   ["bookings"],
-  ["tasks"],
   ["transport", "lodging", "materials"],
   ["itineraries"],
   ["documents"],
+  ["tasks", "wordings"],
   // The day itself goes by the published version.
   ["attendance"],
   ["votes", "absences"],
@@ -51,6 +51,8 @@ export const FLOORS: readonly (readonly string[])[] = [
   ["history"],
   // A person's copy of their data, and its erasure, reach into everything below.
   ["privacy"],
+  // A whole event in one file.
+  ["event-file"],
   // What a signed-in user looks for, and what waits for them, over all of it.
   ["search", "inbox"],
 ]

@@ -1,9 +1,12 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { importEventAsk } from "@/lib/event-file/schema/file"
+import { uploadEvent } from "@/lib/event-file/store/import"
 import { copyEventInput, eventDetails } from "@/lib/events/schema"
 import { copyEvent, createEvent } from "@/lib/events/store/create"
-import { formAction } from "@/lib/platform/action"
+import { formAction, timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
 
 export const createEventAction = formAction(
   "event.create",
@@ -12,3 +15,12 @@ export const createEventAction = formAction(
   refresh,
 )
 export const copyEventAction = formAction("event.copy", copyEventInput, copyEvent, refresh)
+
+const uploadAside = runAside("lib/event-file/store/import", { uploadEvent }, { writes: true })
+
+export const importEventAction = timedAction(
+  "event.import",
+  importEventAsk,
+  async (actor, { file, ...next }, now) => uploadAside(actor, new Uint8Array(await file.arrayBuffer()), next, now),
+  refresh,
+)

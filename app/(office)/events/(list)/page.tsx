@@ -11,6 +11,7 @@ import { archivedCount, eventsOf } from "@/lib/events/queries/list"
 import { isOfficer } from "@/lib/kernel/actor"
 import { requireActor } from "@/lib/platform/auth"
 import { EventTable } from "./event-table"
+import { ImportEvent } from "./import-event"
 
 export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("events"))("list.title") }
@@ -34,9 +35,12 @@ export default async function EventsPage({ searchParams }: { searchParams: Promi
         lead={t("list.lead")}
         actions={
           mayCreate ? (
-            <LinkButton href="/events/new" tone="primary">
-              {t("list.new")}
-            </LinkButton>
+            <>
+              <ImportEvent />
+              <LinkButton href="/events/new" tone="primary">
+                {t("list.new")}
+              </LinkButton>
+            </>
           ) : null
         }
       />

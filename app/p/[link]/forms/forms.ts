@@ -1,3 +1,4 @@
+import { z } from "zod"
 import type { FormName } from "@/components/itinerary/post-form"
 import { acknowledgeVersion, type LinkedDelegate } from "@/lib/accounts/store/delegates"
 import { selfCheckInAsk } from "@/lib/attendance/schema/asks"
@@ -8,6 +9,8 @@ import { markPublishedRead } from "@/lib/notices/store/read"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
+import { finishTaskAsk } from "@/lib/tasks/schema"
+import { acceptOwnTasks, finishTask } from "@/lib/tasks/store/work"
 import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
@@ -43,10 +46,36 @@ const checkIn = delegateForm("delegate.check_in", selfCheckInAsk, async (delegat
   return outcome.ok ? accept("checkedIn") : outcome
 })
 
-const forms = { "check-in": checkIn, acknowledge, answer, leave, "withdraw-leave": withdraw } satisfies Record<
-  FormName,
-  typeof acknowledge
->
+const acceptTasks = delegateForm("delegate.accept_tasks", z.object({}), async (delegate) => {
+  const outcome = await acceptOwnTasks(delegate, delegate, clock.now())
+  return outcome.ok ? accept("tasksAccepted") : outcome
+})
+
+const finish = delegateForm(
+  "delegate.finish_task",
+  finishTaskAsk.pick({ taskId: true, result: true }),
+  async (delegate, ask) => {
+    const outcome = await finishTask(delegate, { ...ask, eventId: delegate.eventId }, clock.now())
+    return outcome.ok ? accept("taskFinished") : outcome
+  },
+)
+
+/** Forms that lead back to another page than the first. */
+export const PAGE_OF_FORM: Partial<Record<string, string>> = {
+  "check-in": "/check-in",
+  "accept-tasks": "/tasks",
+  "finish-task": "/tasks",
+}
+
+const forms = {
+  "accept-tasks": acceptTasks,
+  "finish-task": finish,
+  "check-in": checkIn,
+  acknowledge,
+  answer,
+  leave,
+  "withdraw-leave": withdraw,
+} satisfies Record<FormName, typeof acknowledge>
 
 /** What takes each form, by its name in the address. */
 export const FORMS: ReadonlyMap<string, typeof acknowledge> = new Map(Object.entries(forms))

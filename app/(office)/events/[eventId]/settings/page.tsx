@@ -12,6 +12,7 @@ import { CustomsForm } from "./customs-form"
 import { DetailsForm } from "./details-form"
 import { EndOfEvent } from "./end-of-event"
 import { Members } from "./members"
+import { EventFilePanel, LimitsPanel } from "./more-panels"
 import { RulesForm } from "./rules-form"
 
 export async function generateMetadata(): Promise<Metadata> {
@@ -39,9 +40,11 @@ export default async function SettingsPage({ params }: { params: Promise<{ event
       <Panel title={rules("title")} aside={rules("aside")}>
         <RulesForm eventId={event.id} settings={event.settings} checks={checks} />
       </Panel>
+      <LimitsPanel event={event} />
       <Panel title={t("settings.members")} aside={t("settings.membersAside")}>
         <Members eventId={event.id} members={found.members} others={found.others} me={actor.id} />
       </Panel>
+      <EventFilePanel event={event} />
       <Panel title={t("settings.end")} padded>
         <EndOfEvent
           event={event}

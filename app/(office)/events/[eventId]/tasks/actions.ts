@@ -2,19 +2,34 @@
 
 import { refresh } from "next/cache"
 import { getTranslations } from "next-intl/server"
-import { formAction } from "@/lib/platform/action"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import {
+  applyTemplateAsk,
+  areaLeadsAsk,
   assignOwnerAsk,
   createTaskAsk,
+  editTasksAsk,
   finishTaskAsk,
+  handOverAsk,
   KEY_TASK_KINDS,
+  saveTemplateAsk,
   taskAsk,
   templateAsk,
   updateTaskAsk,
 } from "@/lib/tasks/schema"
-import { applyKeyTasks, assignOwner, createTask, deleteTask, updateTask } from "@/lib/tasks/store/plan"
-import { acceptTask, finishTask, reopenTask } from "@/lib/tasks/store/work"
+import {
+  applyKeyTasks,
+  assignOwner,
+  createTask,
+  deleteTask,
+  editTasks,
+  handOverTasks,
+  saveAreaLeads,
+  updateTask,
+} from "@/lib/tasks/store/plan"
+import { applyTemplate, saveTemplate } from "@/lib/tasks/store/templates"
+import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/tasks/store/work"
 
 export const createTaskAction = formAction("task.create", createTaskAsk, createTask, () => refresh())
 export const updateTaskAction = formAction("task.update", updateTaskAsk, updateTask, () => refresh())
@@ -44,3 +59,11 @@ export const applyKeyTasksAction = formAction(
   },
   () => refresh(),
 )
+
+export const editTasksAction = timedAction("task.edit", editTasksAsk, editTasks, refresh)
+export const handOverAction = timedAction("task.hand_over", handOverAsk, handOverTasks, refresh)
+export const areaLeadsAction = timedAction("task.leads", areaLeadsAsk, saveAreaLeads, refresh)
+export const applyTemplateAction = timedAction("task.apply_template", applyTemplateAsk, applyTemplate, refresh)
+export const saveTemplateAction = timedAction("template.import", saveTemplateAsk, saveTemplate, refresh)
+export const acceptOwnTasksAction = timedAction("task.accept_own", templateAsk, acceptOwnTasks, refresh)
+export const ownTaskPageAction = timedAction("task.own_page", templateAsk, ownTaskPage)

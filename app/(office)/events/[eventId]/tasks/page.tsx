@@ -1,13 +1,18 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { Suspense } from "react"
+import { paperAddress } from "@/components/documents/paper-address"
 import { TaskDesk } from "@/components/tasks/task-desk"
+import { LinkButton } from "@/components/ui/button"
+import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { undoableFor } from "@/lib/steps/queries/undoable"
 import { mayPlanTasks } from "@/lib/tasks/policy"
-import { tasksFor } from "@/lib/tasks/queries"
-import { isOverdue } from "@/lib/tasks/rules"
+import { tasksFor } from "@/lib/tasks/queries/tasks"
+import { isOverdue } from "@/lib/tasks/rules/key-tasks"
+import { turnStepAction } from "../history/actions"
 import { PageFindings } from "../page-findings"
 import {
   acceptTaskAction,
@@ -15,7 +20,9 @@ import {
   assignOwnerAction,
   createTaskAction,
   deleteTaskAction,
+  editTasksAction,
   finishTaskAction,
+  handOverAction,
   reopenTaskAction,
   updateTaskAction,
 } from "./actions"
@@ -24,13 +31,43 @@ export async function generateMetadata() {
   return { title: (await getTranslations("tasks"))("title") }
 }
 
+const ACTIONS = {
+  create: createTaskAction,
+  update: updateTaskAction,
+  assign: assignOwnerAction,
+  edit: editTasksAction,
+  handOver: handOverAction,
+  remove: deleteTaskAction,
+  accept: acceptTaskAction,
+  finish: finishTaskAction,
+  reopen: reopenTaskAction,
+  applyKeyTasks: applyKeyTasksAction,
+  turn: turnStepAction,
+}
+
 export default async function TasksPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
-  const found = await tasksFor(actor, (await params).eventId)
-  if (!found) notFound()
+  const { eventId } = await params
+  const { event, membership, ...desk } = (await tasksFor(actor, eventId)) ?? notFound()
   const t = await getTranslations("tasks")
   const now = clock.now()
-  const open = found.tasks.filter((task) => task.status !== "DONE")
+  const editable = mayPlanTasks(actor, membership)
+  const open = desk.tasks.filter((task) => task.status !== "DONE")
+  const buttons = (
+    <>
+      {desk.tasks.length > 0 ? (
+        <>
+          {(["breakdown", "assignment", "notebook"] as const).map((paper) => (
+            <FileLink key={paper} href={paperAddress(eventId, "tasks", { paper })}>
+              {t(`paper.${paper}`)}
+            </FileLink>
+          ))}
+          <FileLink href={paperAddress(eventId, "tasks", { paper: "breakdown", format: "xlsx" })}>Excel</FileLink>
+        </>
+      ) : null}
+      {editable ? <LinkButton href={`/events/${eventId}/tasks/templates`}>{t("template.title")}</LinkButton> : null}
+    </>
+  )
   return (
     <>
       <PageHead
@@ -40,29 +77,14 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
           overdue: open.filter((task) => isOverdue(task, now)).length,
           unowned: open.filter((task) => !task.ownerId).length,
         })}
+        actions={buttons}
       />
       <TaskDesk
-        eventId={found.event.id}
-        zone={found.event.zone}
-        now={now.toISOString()}
-        tasks={found.tasks}
-        staff={found.staff}
-        meetings={found.meetings}
-        missing={found.missing}
-        editable={mayPlanTasks(actor, found.membership)}
-        actions={{
-          create: createTaskAction,
-          update: updateTaskAction,
-          assign: assignOwnerAction,
-          remove: deleteTaskAction,
-          accept: acceptTaskAction,
-          finish: finishTaskAction,
-          reopen: reopenTaskAction,
-          applyKeyTasks: applyKeyTasksAction,
-        }}
+        scene={{ ...desk, eventId, zone: event.zone, now, editable, actions: ACTIONS }}
+        undoable={editable ? await undoableFor(actor, { eventId, area: "tasks" }) : null}
       />
       <Suspense>
-        <PageFindings actor={actor} eventId={found.event.id} page="tasks" mendedAt={["tasks"]} />
+        <PageFindings actor={actor} eventId={eventId} page="tasks" mendedAt={["tasks"]} />
       </Suspense>
     </>
   )

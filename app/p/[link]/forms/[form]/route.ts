@@ -3,7 +3,7 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../../document"
 import { ownWords } from "../../words"
-import { FORMS } from "../forms"
+import { FORMS, PAGE_OF_FORM } from "../forms"
 
 /** The longest reason with a substitute's details, percent-encoded, several times over (bytes). */
 const LARGEST = 50_000
@@ -20,7 +20,7 @@ export const POST = route(
     const delegate = take && (await delegateByToken(link))
     if (!take || !delegate) return gonePage()
     const outcome = await take(delegate, Object.fromEntries(new URLSearchParams(await request.text())))
-    const location = `/p/${link}${form === "check-in" ? "/check-in" : ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
+    const location = `/p/${link}${PAGE_OF_FORM[form] ?? ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
     if (request.headers.get("accept") !== "application/json")
       return new Response(null, { status: 303, headers: { location } })
     const { refusals } = await ownWords()

@@ -7,8 +7,8 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { tasksOfPerson } from "@/lib/tasks/queries"
-import { isOverdue } from "@/lib/tasks/rules"
+import { tasksOfPerson } from "@/lib/tasks/queries/tasks"
+import { isOverdue } from "@/lib/tasks/rules/key-tasks"
 
 type Props = { params: Promise<{ eventId: string; participationId: string }> }
 

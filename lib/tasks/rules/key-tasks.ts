@@ -1,7 +1,7 @@
 import type { Zone } from "@/lib/kernel/zoned"
 import { isPlenary } from "@/lib/meetings/schema/kinds"
 import { inOfficeHours } from "@/lib/office/rules/deadline"
-import { KEY_TASK_KINDS, type TaskKind, type TaskStatus } from "./schema"
+import { KEY_TASK_KINDS, type TaskKind, type TaskStatus } from "../schema"
 
 /**
  * How many minutes before the start a key task is due at the latest: the notice a week, papers and cards a day (handbook §0.1 no. 8).

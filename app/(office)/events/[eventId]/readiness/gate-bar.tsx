@@ -1,0 +1,87 @@
+import { useLocale, useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { classNames } from "@/components/ui/class-names"
+import { TextAreaField } from "@/components/ui/field"
+import type { ReadinessDesk } from "@/lib/checks/queries/readiness"
+import { findingWords } from "@/lib/checks/queries/words"
+import { rowTitle } from "@/lib/checks/rules/board-words"
+import { mayRunEvent } from "@/lib/events/policy"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { closeGateAction } from "./actions"
+import { type BoardProps, ToCall } from "./finding-card"
+
+const CALLED = 3
+const LISTED = 30
+
+/** A gate: when it is due, why it cannot be closed and whom to call, or who closed it. */
+export function GateBar({
+  gate: { row, gate, dueAt, reds, signed, closed, seen },
+  ...props
+}: BoardProps & { gate: ReadinessDesk["gates"][number] }) {
+  const t = useTranslations("readiness")
+  const locale = useLocale()
+  const { event, membership } = props.desk
+  const words = findingWords(locale, event.zone)
+  const blocked = !closed && reds.length > 0
+  const owners = [...groupedBy(reds, ({ ownerId }) => ownerId)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .slice(0, CALLED)
+  const about = `${rowTitle(row, t)} · ${t(`gates.${gate}`)}`
+  const ask = { eventId: event.id, meetingId: row.id, gate, seen }
+  const close = blocked ? (
+    <FormDialog
+      size="sm"
+      label={t("sign")}
+      about={about}
+      lead={t("signLead", { count: reds.length })}
+      submit={t("sign")}
+      done={t("closedNow")}
+      action={closeGateAction}
+      fixed={ask}
+    >
+      <ol className="m-0 list-decimal pl-6 text-[14px]">
+        {reds.slice(0, LISTED).map(({ finding }) => (
+          <li key={finding.key}>{words.finding(finding)}</li>
+        ))}
+      </ol>
+      {reds.length > LISTED ? t("moreOnPaper", { count: reds.length - LISTED }) : null}
+      <TextAreaField name="reason" label={t("reason")} required minLength={2} maxLength={500} />
+    </FormDialog>
+  ) : (
+    <ActionButton
+      size="sm"
+      tone="primary"
+      label={t("close")}
+      about={about}
+      done={t("closedNow")}
+      action={closeGateAction}
+      input={ask}
+    />
+  )
+  return (
+    <div
+      className={classNames(
+        "flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border px-4 py-1.5",
+        closed ? "border-pine bg-pine-soft" : blocked ? "border-seal bg-seal-soft" : "border-line bg-white",
+      )}
+    >
+      <p className="m-0 min-w-0 flex-1 basis-96">
+        <strong>{about}</strong> {dayAndTime(dueAt, event.zone, locale)}
+        <span className={classNames("block", blocked ? "font-semibold text-seal" : "text-pine")}>
+          {closed && signed
+            ? `${t("closedBy", { name: signed.byName, time: dayAndTime(signed.at, event.zone, locale), count: signed.redKeys.length })} ${signed.reason}`
+            : `${signed ? t("reopened") : ""} ${t("reds", { count: reds.length })}`}
+        </span>
+      </p>
+      {blocked
+        ? owners.map(([id, own]) => (
+            <span key={id} className="rounded-md border border-line bg-white px-2">
+              <span className="text-seal">● {own.length}</span> <ToCall {...props} id={id} />
+            </span>
+          ))
+        : null}
+      {!closed && mayRunEvent(props.actor, membership) ? close : null}
+    </div>
+  )
+}

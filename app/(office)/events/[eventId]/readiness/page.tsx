@@ -1,0 +1,117 @@
+import { notFound } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import { paperAddress } from "@/components/documents/paper-address"
+import { ReadinessMatrix } from "@/components/findings/readiness-matrix"
+import { UnwaiveButton } from "@/components/findings/waive-button"
+import { LinkButton } from "@/components/ui/button"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Panel } from "@/components/ui/panel"
+import { readinessFor } from "@/lib/checks/queries/readiness"
+import { isRed } from "@/lib/checks/rules/board"
+import { CELL_LIGHTS, rowTime, rowTitle } from "@/lib/checks/rules/board-words"
+import { CHECKS } from "@/lib/checks/rules/registry"
+import { mayRunEvent } from "@/lib/events/policy"
+import { checkLines } from "@/lib/findings/rules/find"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { timeOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { CellPanel } from "./cell-panel"
+import { type BoardProps, FindingCards, WAIVING } from "./finding-card"
+import { GateBar } from "./gate-bar"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("readiness"))("title") }
+}
+
+type Props = {
+  params: Promise<{ eventId: string }>
+  searchParams: Promise<{ row?: unknown; area?: unknown; code?: unknown }>
+}
+
+function UnusedWaivers({ actor, desk: { event, membership, unusedWaivers } }: BoardProps) {
+  const t = useTranslations("readiness")
+  if (unusedWaivers.length === 0) return null
+  return (
+    <Panel padded title={t("unused")} aside={t("unusedLead")}>
+      {unusedWaivers.map(({ id, findingKey, userName, reason }) => (
+        <p key={id} className="m-0">
+          {userName} · {reason}{" "}
+          {mayRunEvent(actor, membership) ? (
+            <UnwaiveButton eventId={event.id} findingKey={findingKey} text={reason} actions={WAIVING} />
+          ) : null}
+        </p>
+      ))}
+    </Panel>
+  )
+}
+
+export default async function ReadinessPage({ params, searchParams }: Props) {
+  const actor = await requireActor()
+  const desk = (await readinessFor(actor, (await params).eventId)) ?? notFound()
+  const asked = await searchParams
+  const locale = await currentLocale()
+  const t = wordsFor(locale, "readiness")
+  const { event, rows, findings, snapshot } = desk
+  const props = { actor, desk }
+  const cells = rows.flatMap((row) => row.cells.map((cell) => ({ row, cell })))
+  const ahead = cells.filter(({ row }) => row.meetings.every(({ to }) => to > snapshot.now))
+  const chosen =
+    cells.find(({ row, cell }) => row.id === asked.row && cell.area === asked.area) ??
+    ahead.toSorted((a, b) => CELL_LIGHTS.indexOf(a.cell.light) - CELL_LIGHTS.indexOf(b.cell.light))[0]
+  const own = desk.gates.filter(({ row }) => row.id === asked.row)
+  const gates =
+    own.length > 0
+      ? own
+      : desk.gates.filter(({ closed, start }) => !closed && toMinutes(start) > snapshot.now).slice(0, 1)
+  const alike = findings.filter(({ code }) => code === asked.code)
+  const red = findings.filter(isRed).length
+  const waived = findings.filter((one) => one.waived).length
+  const lead = t("lead", {
+    checks: checkLines(CHECKS).length,
+    red,
+    amber: findings.length - red - waived,
+    waived,
+    time: timeOf(fromMinutes(snapshot.now), event.zone),
+  })
+  const buttons = (
+    <>
+      <LinkButton href={`/events/${event.id}/readiness/wordings`}>{t("wordings.title")}</LinkButton>
+      <LinkButton href={`/events/${event.id}/tasks?show=checklist`}>{t("checklist")}</LinkButton>
+      <FileLink href={paperAddress(event.id, "readiness", {})}>{t("print")}</FileLink>
+    </>
+  )
+  const matrix = rows.map((row) => ({
+    id: row.id,
+    title: rowTitle(row, t),
+    time: rowTime(row, event.zone, locale),
+    cells: row.cells.map(({ light, count, ownerId }) => [light, count, desk.nameOf(ownerId)] as const),
+  }))
+  return (
+    <>
+      <PageHead title={t("title")} lead={lead} actions={buttons} />
+      <div className="mb-3 flex flex-col gap-2">
+        {gates.map((gate) => (
+          <GateBar key={`${gate.row.id} ${gate.gate}`} {...props} gate={gate} />
+        ))}
+      </div>
+      <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-[minmax(0,1fr)_340px]">
+        <ReadinessMatrix rows={matrix} chosen={`${chosen?.row.id} ${chosen?.cell.area}`} />
+        <div id="details" className="flex flex-col gap-3">
+          {alike[0] ? (
+            <Panel title={messageOfData(wordsFor(locale, "findings.titles"), alike[0].code)} aside={alike.length}>
+              <FindingCards {...props} findings={alike} />
+            </Panel>
+          ) : (
+            chosen && <CellPanel {...props} {...chosen} />
+          )}
+          <UnusedWaivers {...props} />
+        </div>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,103 @@
+import { notFound } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextAreaField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { PageHead } from "@/components/ui/page-head"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { type ReadinessDesk, readinessFor } from "@/lib/checks/queries/readiness"
+import { requireActor } from "@/lib/platform/auth"
+import { mayEditWordings } from "@/lib/wordings/policy"
+import { wordingsOf } from "@/lib/wordings/queries"
+import { WORDING_KINDS } from "@/lib/wordings/schema"
+import { saveWordingAction } from "../actions"
+import { FindingCards } from "../finding-card"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("readiness"))("wordings.title") }
+}
+
+function WordingForm({
+  desk: { event, snapshot },
+  wording,
+}: {
+  desk: ReadinessDesk
+  wording?: Awaited<ReturnType<typeof wordingsOf>>[number]
+}) {
+  const t = useTranslations("readiness")
+  const kinds = useTranslations("details.kinds")
+  const look = wording
+    ? ({ size: "sm", label: t("wordings.change"), about: kinds(wording.kind) } as const)
+    : ({ tone: "primary", label: t("wordings.add") } as const)
+  return (
+    <FormDialog
+      {...look}
+      wide
+      submit={t("save")}
+      action={saveWordingAction}
+      fixed={{ eventId: event.id, wordingId: wording?.id ?? null, revision: wording?.revision }}
+    >
+      <FieldGroup least={300}>
+        <SelectField name="kind" label={t("wordings.kind")} defaultValue={wording?.kind ?? "script"}>
+          {optionsFor(WORDING_KINDS, (kind) => kinds(kind))}
+        </SelectField>
+        <SelectField name="meetingId" label={t("meeting")} defaultValue={wording?.meetingId ?? ""}>
+          <option value="">{t("wholeEvent")}</option>
+          {namedOptions(snapshot.plan.meetings.map(({ id, title }) => ({ id, name: title })))}
+        </SelectField>
+      </FieldGroup>
+      <TextAreaField
+        name="text"
+        rows={14}
+        label={t("wordings.text")}
+        hint={wording && t("wordings.emptyRemoves")}
+        defaultValue={wording?.text}
+        required={!wording}
+        maxLength={30_000}
+      />
+    </FormDialog>
+  )
+}
+
+export default async function WordingsPage({ params }: { params: Promise<{ eventId: string }> }) {
+  const actor = await requireActor()
+  const desk = (await readinessFor(actor, (await params).eventId)) ?? notFound()
+  const [t, kinds, wordings] = await Promise.all([
+    getTranslations("readiness"),
+    getTranslations("details.kinds"),
+    wordingsOf(desk.event.id),
+  ])
+  const edits = mayEditWordings(actor, desk.membership)
+  const findings = desk.findings.filter(({ mendedAt }) => mendedAt === "wordings")
+  return (
+    <>
+      <PageHead
+        title={t("wordings.title")}
+        lead={t("wordings.lead")}
+        actions={edits ? <WordingForm desk={desk} /> : null}
+      />
+      <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-2">
+        <div className="flex flex-col gap-4">
+          {wordings.length === 0 ? <EmptyState title={t("wordings.none")}>{t("wordings.noneBody")}</EmptyState> : null}
+          {wordings.map((wording) => (
+            <Panel
+              key={wording.id}
+              padded
+              title={kinds(wording.kind)}
+              aside={desk.snapshot.plan.meetings.find(({ id }) => id === wording.meetingId)?.title ?? t("wholeEvent")}
+              actions={edits ? <WordingForm desk={desk} wording={wording} /> : null}
+            >
+              <p className="m-0 line-clamp-[12] whitespace-pre-wrap break-words font-serif text-[16px]">
+                {wording.text.slice(0, 1000)}
+              </p>
+            </Panel>
+          ))}
+        </div>
+        <Panel title={t("wordings.found", { count: findings.length })} aside={t("wordings.caveat")}>
+          <FindingCards actor={actor} desk={desk} findings={findings} />
+        </Panel>
+      </div>
+    </>
+  )
+}

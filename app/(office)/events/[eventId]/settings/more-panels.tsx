@@ -1,0 +1,53 @@
+import { useTranslations } from "next-intl"
+import { paperAddress } from "@/components/documents/paper-address"
+import { ActionForm } from "@/components/ui/action-form"
+import { TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { Panel } from "@/components/ui/panel"
+import type { EventHead } from "@/lib/events/schema"
+import { limitSettings } from "@/lib/events/schema/limits"
+import { saveLimitsAction } from "../readiness/actions"
+
+export function LimitsPanel({
+  event: {
+    id,
+    settings: { limits },
+  },
+}: {
+  event: EventHead
+}) {
+  const t = useTranslations("readiness")
+  return (
+    <Panel padded title={t("limits.title")} aside={t("limits.lead")}>
+      <ActionForm action={saveLimitsAction} fixed={{ eventId: id }} submit={t("limits.save")} done={t("limits.saved")}>
+        <FieldGroup least={210}>
+          {limitSettings.keyof().options.map((name) => (
+            <TextField
+              key={name}
+              name={`limits.${name}`}
+              type="number"
+              min={0}
+              max={limitSettings.shape[name].unwrap().maxValue ?? undefined}
+              required
+              label={t(`limits.${name}`)}
+              defaultValue={limits[name]}
+            />
+          ))}
+        </FieldGroup>
+      </ActionForm>
+    </Panel>
+  )
+}
+
+export function EventFilePanel({ event: { id } }: { event: EventHead }) {
+  const t = useTranslations("events.file")
+  return (
+    <Panel padded title={t("title")} aside={t("lead")}>
+      <div className="flex flex-wrap gap-2">
+        <FileLink href={paperAddress(id, "event-file", {})}>{t("export")}</FileLink>
+        <FileLink href={paperAddress(id, "event-file", { personal: "no" })}>{t("exportWithout")}</FileLink>
+      </div>
+    </Panel>
+  )
+}

@@ -1,0 +1,65 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { ActionForm } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { PageHead } from "@/components/ui/page-head"
+import { Panel } from "@/components/ui/panel"
+import { mayRunEvent } from "@/lib/events/policy"
+import { WORK_AREAS } from "@/lib/findings/schema/areas"
+import { requireActor } from "@/lib/platform/auth"
+import { mayPlanTasks } from "@/lib/tasks/policy"
+import { areaLeadsOf, tasksFor } from "@/lib/tasks/queries/tasks"
+import { taskTemplates } from "@/lib/tasks/queries/templates"
+import { areaLeadsAction } from "../actions"
+import { TemplateList } from "./template-list"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("tasks"))("template.title") }
+}
+
+export default async function TemplatesPage({ params }: { params: Promise<{ eventId: string }> }) {
+  const actor = await requireActor()
+  const { eventId } = await params
+  const found = await tasksFor(actor, eventId)
+  if (!found || !mayPlanTasks(actor, found.membership)) notFound()
+  const [t, leads, templates] = await Promise.all([getTranslations("tasks"), areaLeadsOf(eventId), taskTemplates()])
+  return (
+    <>
+      <PageHead
+        title={t("template.title")}
+        actions={<LinkButton href={`/events/${eventId}/tasks`}>{t("template.back")}</LinkButton>}
+      />
+      <div className="flex max-w-5xl flex-col gap-4">
+        <TemplateList
+          eventId={eventId}
+          mayEdit={mayRunEvent(actor, found.membership)}
+          templates={[...templates].map(([name, { rows, own }]) => ({ name, items: rows.length, own }))}
+          meetings={found.meetings.map(({ id, title }) => ({ id, name: title }))}
+        />
+        <Panel padded title={t("leads.title")} aside={t("leads.lead")}>
+          <ActionForm action={areaLeadsAction} fixed={{ eventId }} submit={t("leads.save")} done={t("leads.saved")}>
+            {WORK_AREAS.map((area, at) => (
+              <div key={area} className="grid grid-cols-3 items-end gap-x-2 sm:grid-cols-[7em_1fr_1fr_1fr]">
+                <strong className="col-span-3 py-1.5 sm:col-span-1">{t(`areas.${area}`)}</strong>
+                <input type="hidden" name={`leads.${at}.area`} value={area} />
+                {(["owner", "backup", "leader"] as const).map((role) => (
+                  <OwnerSelect
+                    key={role}
+                    name={`leads.${at}.${role}Id`}
+                    label={t(`paper.columns.${role}`)}
+                    aria-label={`${t(`areas.${area}`)} ${t(`paper.columns.${role}`)}`}
+                    hideLabel={at > 0}
+                    empty={t("nobody")}
+                    staff={role === "leader" ? found.leaders : found.staff}
+                    defaultValue={leads.find((one) => one.area === area)?.[`${role}Id`] ?? ""}
+                  />
+                ))}
+              </div>
+            ))}
+          </ActionForm>
+        </Panel>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,5 @@
+import { z } from "zod"
+import { printReadiness } from "@/lib/checks/store/paper"
+import { paperRoute } from "../answer"
+
+export const GET = paperRoute(z.object({ eventId: z.string() }), printReadiness)

@@ -1,0 +1,36 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { type IcsEntry, writeIcs } from "@/lib/itineraries/templates/ics"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { ownTasks } from "@/lib/tasks/queries/tasks"
+
+/** A task stands in the calendar for so many minutes before its deadline. */
+const MINUTES = 15
+
+/** The deadlines of what somebody owns or helps with, as a calendar. Finished tasks leave it. */
+export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
+  const delegate = await delegateByToken((await params).link, { polled: true })
+  if (!delegate) return new Response(null, { status: 404 })
+  const t = wordsFor(delegate.language, "tasks")
+  const entries = (await ownTasks(delegate.eventId, delegate.participationId)).flatMap((task): IcsEntry[] => {
+    if (!task.dueAt || task.status === "DONE" || task.backupId === delegate.participationId) return []
+    const end = new Date(task.dueAt)
+    const times = { start: new Date(end.getTime() - MINUTES * 60_000), end, stamp: clock.now(), alarmMinutes: MINUTES }
+    return [
+      {
+        ...times,
+        uid: `task-${task.id}@huiwu`,
+        sequence: task.revision,
+        title: task.title,
+        place: task.meetingTitle,
+        text: task.standard,
+        kind: t(`areas.${task.area}`),
+        cancelled: false,
+      },
+    ]
+  })
+  return new Response(writeIcs(t("sheet.title", { name: delegate.name }), entries), {
+    headers: { "Content-Type": "text/calendar; charset=utf-8", "Cache-Control": "private, no-cache" },
+  })
+})

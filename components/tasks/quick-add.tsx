@@ -1,0 +1,91 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { type FormEvent, useMemo, useRef, useState } from "react"
+import { Button } from "@/components/ui/button"
+import { TextField } from "@/components/ui/field"
+import { useAction } from "@/components/ui/use-action"
+import { useList } from "@/components/ui/use-list"
+import { type LinePart, readTaskLine } from "@/lib/tasks/rules/line"
+import { dueText } from "@/lib/tasks/rules/task"
+import type { TaskScene } from "./types"
+
+/** Adds a task from one line, and shows what it has understood while it is typed. */
+export function QuickAdd({ scene }: { scene: TaskScene }) {
+  const t = useTranslations("tasks")
+  const locale = useLocale()
+  const list = useList()
+  const { eventId, zone, staff, meetings, actions } = scene
+  const [line, setLine] = useState("")
+  const [chosen, setChosen] = useState<Partial<Record<LinePart, string>>>({})
+  const form = useRef<HTMLFormElement>(null)
+  // The page may have been open since yesterday.
+  const ahead = useMemo(() => scene.now.getTime() - Date.now(), [scene.now])
+  const { task, questions, unknown } = readTaskLine(line, { ...scene, now: new Date(Date.now() + ahead) }, chosen)
+  const clear = () => {
+    setLine("")
+    setChosen({})
+  }
+  const { run, busy } = useAction(actions.create, { done: t("created"), onDone: clear })
+  const words: Record<LinePart, (value: string | null) => string> = {
+    owner: (id) => staff.find((one) => one.id === id)?.name ?? t("noOwner"),
+    meeting: (id) => meetings.find((one) => one.id === id)?.title ?? t("wholeEvent"),
+    due: (dueAt) => dueText({ dueAt }, zone, locale) || t("noDue"),
+  }
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    if (questions.length > 0) form.current?.querySelector<HTMLElement>("fieldset button")?.focus()
+    else if (task.title !== "" && unknown.length === 0) void run({ ...task, eventId, standard: "" })
+  }
+  const answer = (part: LinePart, value: string) => {
+    setChosen({ ...chosen, [part]: value })
+    form.current?.querySelector("input")?.focus()
+  }
+  const understood = [
+    words.owner(task.ownerId),
+    task.helperIds.length > 0 && t("helpersAre", { names: list(task.helperIds.map(words.owner)) }),
+    words.due(task.dueAt),
+    words.meeting(task.meetingId),
+    t(`areas.${task.area}`),
+    task.priority === 1 && t("priorities.1"),
+  ]
+  return (
+    <form ref={form} onSubmit={submit} className="flex flex-col gap-1">
+      <div className="flex items-end gap-2">
+        <TextField
+          label={t("line.label")}
+          placeholder={t("line.example")}
+          value={line}
+          maxLength={200}
+          autoComplete="off"
+          onChange={({ target }) => setLine(target.value)}
+          className="flex-1"
+        />
+        <Button type="submit" busy={busy}>
+          {t("line.add")}
+        </Button>
+      </div>
+      <output className="text-[14px]">
+        {line === "" ? null : (
+          <>
+            <strong>{task.title || t("line.noTitle")}</strong>{" "}
+            <span className="text-blue">{understood.filter(Boolean).join(" · ")}</span>
+          </>
+        )}
+        {unknown.length > 0 ? (
+          <span className="block text-seal">● {t("line.unknown", { words: list(unknown) })}</span>
+        ) : null}
+      </output>
+      {questions.map(({ part, options }) => (
+        <fieldset key={part} className="m-0 flex min-w-0 flex-wrap gap-2 border-0 p-0">
+          <legend className="text-[14px] text-amber">▲ {t(`line.ask.${part}`)}</legend>
+          {options.slice(0, 12).map((value) => (
+            <Button key={value} size="sm" onClick={() => answer(part, value)}>
+              {words[part](value)}
+            </Button>
+          ))}
+        </fieldset>
+      ))}
+    </form>
+  )
+}

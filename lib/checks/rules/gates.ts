@@ -1,0 +1,50 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
+import { beginsTogether } from "@/lib/meetings/schema/kinds"
+import { EVENT_ROW, isRed, type ReadinessCell, type ReadinessRow } from "./board"
+
+/** 会前一天, 会前两小时. */
+export const GATES = ["eve", "twoHours"] as const
+export type GateClosed = {
+  readonly meetingId: string
+  readonly gate: string
+  readonly startsAt: Date
+  readonly redKeys: readonly string[]
+  readonly reason: string
+  readonly at: Date
+  readonly byName: string
+}
+
+/**
+ * The gates of all meetings, by time (handbook §0.3 no. 38). What is red for the whole event is red for each. A signature covers
+ * the reds it was given for and the time the meeting had: a new red or a new time opens the gate again.
+ */
+export function gatesOf<F extends ReadinessCell["findings"][number]>(
+  rows: readonly ReadinessRow<F>[],
+  closings: readonly GateClosed[],
+  zone: Zone,
+) {
+  const general = rows.find(({ id }) => id === EVENT_ROW)?.cells ?? []
+  const gates = rows.flatMap((row) => {
+    const [meeting] = row.meetings
+    if (!meeting || !beginsTogether(meeting.kind)) return []
+    const start = fromMinutes(meeting.from)
+    const reds = [...row.cells, ...general].flatMap((cell) =>
+      cell.findings.filter(isRed).map((finding) => ({ finding, ownerId: finding.ownerId ?? cell.ownerId })),
+    )
+    const keys = reds.map(({ finding }) => finding.key)
+    return GATES.map((gate) => {
+      const dueAt =
+        (gate === "eve" && instantOf(dayAfter(dayOf(start, zone), -1), "17:00", zone)) ||
+        fromMinutes(meeting.from - 120)
+      const signed = closings.find(
+        (one) => one.meetingId === row.id && one.gate === gate && toMinutes(one.startsAt) === meeting.from,
+      )
+      const closed = signed !== undefined && keys.every((key) => signed.redKeys.includes(key))
+      return { row, gate, start, dueAt, reds, signed, closed, seen: fingerprint([meeting.from, ...keys].sort().join()) }
+    })
+  })
+  return gates.sort((a, b) => a.dueAt.getTime() - b.dueAt.getTime())
+}

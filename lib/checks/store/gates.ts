@@ -1,0 +1,56 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/audit/store"
+import { mayRunEvent } from "@/lib/events/policy"
+import { inEventAs } from "@/lib/events/store/lock"
+import { writeSettingsPart } from "@/lib/events/store/update"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { readinessIn } from "../queries/readiness"
+import { forgetFindings } from "../queries/stream"
+import type { closeGateAsk, limitsAsk } from "../schema/asks"
+
+/**
+ * Closes a gate in the actor's name. With red findings it takes a reason. Refusals: no_such_meeting, gate_looks_different,
+ * gate_has_reds, and those of `lockForDay`.
+ */
+export const closeGate = (
+  actor: Actor,
+  { eventId, meetingId, gate, seen, reason }: z.output<typeof closeGateAsk>,
+  at: Date,
+) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
+    const found = (await readinessIn(event, tx)).gates.find((one) => one.row.id === meetingId && one.gate === gate)
+    if (!found) return refuse({ code: "no_such_meeting" })
+    if (found.seen !== seen) {
+      forgetFindings(eventId)
+      return refuse({ code: "gate_looks_different" })
+    }
+    const count = found.reds.length
+    if (count > 0 && reason.length < 2) return refuse({ code: "gate_has_reds", count })
+    const signed = {
+      startsAt: found.start,
+      redKeys: found.reds.map(({ finding }) => finding.key),
+      reason,
+      at,
+      byName: actor.name,
+    }
+    await tx.gateClosing.upsert({
+      where: { meetingId_gate: { meetingId, gate } },
+      create: { ...signed, meetingId, gate },
+      update: signed,
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "gate.close",
+      subject: { kind: "meeting", id: meetingId, title: found.row.meetings[0]?.title ?? "" },
+      after: { gate, count, reason },
+    })
+    return accept(null)
+  })
+
+/** Saves the local figures that checks go by. Refusals: see `lockForDay`. */
+export const saveLimits = (actor: Actor, { eventId, limits }: z.output<typeof limitsAsk>) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
+    await writeSettingsPart(tx, actor, event, "limits", limits)
+    return accept(null)
+  })

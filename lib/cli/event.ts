@@ -1,0 +1,97 @@
+import { writeFileSync } from "node:fs"
+import { z } from "zod"
+import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
+import { exportEvent } from "@/lib/event-file/store/export"
+import { importEvent } from "@/lib/event-file/store/import"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { migrate } from "@/lib/platform/migrate"
+import { OPERATOR } from "./account"
+import { onDatabase, visitDatabase } from "./database"
+import { eventFileAt } from "./files/event-file"
+import { InputError } from "./input-error"
+import { options } from "./options"
+import { flagOption, orBadInput, plainCommand } from "./plain-command"
+
+const asked = z.object({
+  words: z.tuple([z.enum(["export", "import"]), z.string()]),
+  output: z
+    .string()
+    .regex(/\.(json|zip)$/i)
+    .optional(),
+  "no-personal-data": flagOption,
+  "starts-on": nextTime.shape.startsOn,
+  title: nextTime.shape.title,
+  data: z.string().optional(),
+})
+type Asked = z.output<typeof asked>
+
+async function write({ words: [, name], output, "no-personal-data": blind }: Asked, locale: Locale): Promise<string> {
+  if (!output) throw new InputError("option", { problem: "-o" })
+  const all = await db().event.findMany({
+    select: { id: true, title: true, shortTitle: true },
+    orderBy: { startsOn: "desc" },
+  })
+  const exact = all.filter((event) => Object.values(event).includes(name))
+  const [only, other] = exact.length > 0 ? exact : all.filter(({ title }) => title.includes(name))
+  const made =
+    only &&
+    !other &&
+    (await exportEvent(OPERATOR, only.id, { personalData: !blind, packed: /zip$/i.test(output) }, clock.now()))
+  if (!made)
+    throw new InputError("no_such_event", {
+      name,
+      known: { list: all.slice(0, 20).map(({ id, title }) => `${title} ${id}`) },
+    })
+  if (!made.readable) orBadInput(name, refuse({ code: "too_large_to_read_back" }))
+  try {
+    writeFileSync(output, made.bytes, { mode: 0o600 })
+  } catch (error) {
+    throw new InputError("option", { problem: (error as Error).message })
+  }
+  return wordsFor(locale, "commands")("print.done", { file: output, size: Math.ceil(made.bytes.length / 1024) })
+}
+
+async function take(
+  file: EventFile,
+  { words: [, name], title, "starts-on": startsOn }: Asked,
+  locale: Locale,
+): Promise<string> {
+  const t = wordsFor(locale, "events.file")
+  const { renamed, ...made } = orBadInput(name, await importEvent(OPERATOR, file, { startsOn, title }, clock.now()))
+  return [
+    `${made.title} ${made.eventId}`,
+    t("imported", made),
+    ...(renamed.length > 0 ? [t("renamed", { names: listed(renamed, locale) })] : []),
+  ].join("\n")
+}
+
+/** `huiwu event export|import`, beside a running server or without one. */
+export const run = plainCommand(
+  "huiwu event export EVENT -o FILE.json|FILE.zip [--no-personal-data] [--data DIR]\nhuiwu event import FILE [--starts-on DATE] [--title TITLE] [--data DIR]",
+  asked,
+  async (given, locale) => {
+    const file = given.words[0] === "import" ? eventFileAt(given.words[1]) : null
+    const database = await visitDatabase(options(given.data ? ["--data", given.data] : []).data)
+    try {
+      await migrateIfEmpty(database.url)
+      console.log(await onDatabase(database.url, () => (file ? take(file, given, locale) : write(given, locale))))
+      return 0
+    } finally {
+      await database.stop()
+    }
+  },
+)
+
+/** An installation that has never been started has no tables. One that has is upgraded by `huiwu start`, which backs it up first. */
+async function migrateIfEmpty(url: string): Promise<void> {
+  const [row] = await onDatabase(
+    url,
+    async () => db().$queryRaw<{ empty: boolean }[]>`SELECT to_regclass('"Event"') IS NULL AS empty`,
+  )
+  if (row?.empty) await migrate(url)
+}

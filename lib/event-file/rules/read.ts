@@ -1,0 +1,71 @@
+import { decideDays } from "@/lib/events/rules/days"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { ringsIn } from "@/lib/meetings/rules/tree"
+import { circleAmong } from "@/lib/tasks/rules/dependencies"
+import { parseHall } from "@/lib/venues/rules/hall-check"
+import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
+import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
+
+export const rowsIn = (tables: FileTables, table: FileTable): readonly Record<string, unknown>[] => tables[table]
+
+/** Where a row has the id of another, or refers to one that the file does not hold. */
+function strayId(tables: FileTables): string | undefined {
+  const tableOf = new Map<unknown, FileTable>()
+  for (const table of FILE_TABLES)
+    for (const [at, { id }] of rowsIn(tables, table).entries()) {
+      if (tableOf.has(id)) return `${table}.${at}.id`
+      if (id !== undefined) tableOf.set(id, table)
+    }
+  for (const table of FILE_TABLES)
+    for (const { name, refers } of fileColumns(table)) {
+      const at = refers
+        ? rowsIn(tables, table).findIndex((row) => row[name] !== null && tableOf.get(row[name]) !== refers)
+        : -1
+      if (at >= 0) return `${table}.${at}.${name}`
+    }
+  return undefined
+}
+
+/** Where the file says something that no page would have let anybody enter. */
+function impossible({ Event, Meeting, Task, Hall }: FileTables): string | undefined {
+  const rings = ringsIn(Meeting)
+  const [inCircle] = circleAmong(Task)
+  const length = ({ startsAt, endsAt }: (typeof Meeting)[number]) =>
+    (Date.parse(endsAt ?? "") - Date.parse(startsAt ?? "")) / 60_000
+  const faults = {
+    "Event.#.endsOn": Event.findIndex(({ startsOn, endsOn }) => !decideDays(startsOn, endsOn).ok),
+    "Meeting.#.endsAt": Meeting.findIndex(
+      (one) => (one.startsAt ?? one.endsAt) !== null && !(length(one) >= 1 && length(one) <= 366 * DAY),
+    ),
+    "Meeting.#.parentId": Meeting.findIndex(({ id }) => rings.has(id)),
+    "Task.#.afterIds": inCircle ? Task.indexOf(inCircle) : -1,
+    "Hall.#.description": Hall.findIndex(({ description }) => !parseHall(JSON.stringify(description)).ok),
+  }
+  return Object.entries(faults).flatMap(([place, at]) => (at < 0 ? [] : place.replace("#", String(at))))[0]
+}
+
+/** Reads the text of an event file whole. Refusals: event_file_broken, event_file_newer, and with the place event_file_wrong, event_file_stray_id. */
+export function parseEventFile(text: string): Outcome<EventFile> {
+  let value: { format?: unknown; version?: unknown } | null
+  try {
+    value = JSON.parse(text)
+  } catch {
+    value = null
+  }
+  if (value?.format !== "huiwu-event") return refuse({ code: "event_file_broken" })
+  if (typeof value.version === "number" && value.version > FILE_VERSION)
+    return refuse({ code: "event_file_newer", version: value.version })
+  const read = eventFile.safeParse(value)
+  if (!read.success) {
+    const [issue] = read.error.issues
+    return refuse({
+      code: "event_file_wrong",
+      at: [...(issue?.path ?? []), ...(issue?.code === "unrecognized_keys" ? issue.keys.slice(0, 1) : [])].join("."),
+    })
+  }
+  const stray = strayId(read.data.tables)
+  if (stray) return refuse({ code: "event_file_stray_id", at: `tables.${stray}` })
+  const wrong = impossible(read.data.tables)
+  return wrong ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` }) : accept(read.data)
+}

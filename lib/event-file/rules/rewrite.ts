@@ -1,0 +1,176 @@
+import { eventSettings } from "@/lib/events/schema"
+import type { Finding } from "@/lib/findings/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { daysLater } from "@/lib/kernel/zoned"
+import { seatingSettings } from "@/lib/seating/schema"
+import { PLAN_TABLES } from "../schema/plan-tables"
+import { FILE_TABLES, type FileTables } from "../schema/tables"
+import { rowsIn } from "./read"
+
+const UUID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
+
+/**
+ * The tables with new ids in the order of the old, also inside of stored plans and where they refer to nothing: no id in a
+ * file can reach anything that an installation has. `known`: ids that are to become those of existing rows.
+ */
+export function withNewIds(tables: FileTables, known: ReadonlyMap<string, string>, makeId: () => string): FileTables {
+  const text = JSON.stringify(tables)
+  const own = FILE_TABLES.flatMap((table) =>
+    rowsIn(tables, table).flatMap(({ id }) => (id as string | undefined) ?? []),
+  )
+  const old = [...new Set([...own, ...(text.match(UUID) ?? [])])].sort()
+  const fresh = old.map(makeId).sort()
+  const ids = new Map(old.map((id, at) => [id, known.get(id) ?? fresh[at] ?? id]))
+  // Ids that were written by hand are replaced where they are a whole value.
+  const anyId = new RegExp(`${UUID.source}|(?<=[:,[]")[\\w-]{5,64}(?="[,\\]}])`, "g")
+  return JSON.parse(text.replace(anyId, (id) => ids.get(id) ?? id)) as FileTables
+}
+
+/** The plan alone, which holds nothing that has happened. */
+const planOnly = (tables: FileTables): FileTables =>
+  Object.fromEntries(FILE_TABLES.map((table) => [table, table in PLAN_TABLES ? tables[table] : []])) as FileTables
+
+/**
+ * The plan for another time: moved by whole weeks, so that every meeting keeps its weekday, to the start nearest to `startsOn`.
+ * Tasks are open again; substitutes stay behind.
+ */
+export function forNextTime(given: FileTables, startsOn: string, now: Date): FileTables {
+  const tables = planOnly(given)
+  const { zone = "UTC", startsOn: before = startsOn } = tables.Event[0] ?? {}
+  const days = 7 * Math.round((Date.parse(startsOn) - Date.parse(before)) / (7 * 86_400_000))
+  const later = (at: string | null) => at && daysLater(new Date(at), days, zone).toISOString()
+  const working = new Set(
+    [...tables.Task, ...tables.AreaLead].flatMap(({ ownerId, backupId, leaderId }) => [ownerId, backupId, leaderId]),
+  )
+  const gone = new Set(
+    tables.Participation.flatMap(({ id, standsForId }) => (standsForId && !working.has(id) ? id : [])),
+  )
+  const staying = <T extends { participationId: string | null }>(rows: T[]) =>
+    rows.filter(({ participationId }) => !gone.has(participationId ?? ""))
+  const Participation = tables.Participation.filter(({ id }) => !gone.has(id)).map((one) => ({
+    ...one,
+    standsForId: null,
+  }))
+  const persons = new Set(Participation.map(({ personId }) => personId))
+  return {
+    ...tables,
+    Event: tables.Event.map((event) => ({
+      ...event,
+      startsOn: dayAfter(event.startsOn, days),
+      endsOn: dayAfter(event.endsOn, days),
+    })),
+    Participation,
+    Person: tables.Person.filter(({ id }) => persons.has(id)),
+    SeatHistory: tables.SeatHistory.filter(({ personId }) => persons.has(personId)),
+    Meeting: tables.Meeting.map((one) => ({
+      ...one,
+      startsAt: later(one.startsAt),
+      endsAt: later(one.endsAt),
+      allowedDays: one.allowedDays.map((day) => dayAfter(day, days)),
+      imported: {},
+      externalId: "",
+    })),
+    MeetingScope: staying(tables.MeetingScope),
+    SeatAssignment: staying(tables.SeatAssignment),
+    TaskHelper: staying(tables.TaskHelper),
+    Task: tables.Task.map((task) => ({
+      ...task,
+      dueAt: later(task.dueAt),
+      status: "OPEN",
+      result: "",
+      doneBy: "",
+      told: {},
+      acceptedAt: null,
+      doneAt: null,
+      assignedAt: task.ownerId && now.toISOString(),
+    })),
+  }
+}
+
+/**
+ * The plan without anybody in it: people are numbers, also where a text names them. Their details, all records and all wordings
+ * are left out. Names of people who are not on the list cannot be recognised in titles and notes.
+ */
+export function withoutPersonalData(given: FileTables): FileTables {
+  const tables = planOnly(given)
+  const numbered = (at: number) => `P${String(at + 1).padStart(4, "0")}`
+  const aliases = new Map(tables.Person.map(({ name }, at) => [name, numbered(at)]))
+  const names = [...aliases.keys()].filter((name) => name.length > 1).sort((a, b) => b.length - a.length)
+  const blind = (text: string): string =>
+    names.reduce(
+      (left, name) => (left.includes(name) ? left.replaceAll(name, aliases.get(name) ?? "") : left),
+      text.replace(/\d{7,}/g, "…"),
+    )
+  return {
+    ...tables,
+    Event: tables.Event.map((event) => ({
+      ...event,
+      settings: {
+        ...eventSettings.parse(event.settings),
+        contactName: "",
+        contactPhone: "",
+        sortAs: {},
+        strokeOverrides: {},
+      },
+    })),
+    Person: tables.Person.map(({ id }, at) => ({
+      id,
+      name: numbered(at),
+      sex: null,
+      ethnicity: "",
+      unit: "",
+      post: "",
+      phone: "",
+      email: "",
+    })),
+    Participation: tables.Participation.map((one) => ({
+      ...one,
+      diet: "",
+      wheelchair: false,
+      nearExit: false,
+      companions: 0,
+      remark: "",
+      imported: {},
+    })),
+    Meeting: tables.Meeting.map((one) => ({
+      ...one,
+      title: blind(one.title),
+      note: blind(one.note),
+      scopeText: blind(one.scopeText),
+      chairText: blind(one.chairText),
+      imported: {},
+    })),
+    MeetingScope: tables.MeetingScope.map((one) => (one.kind === "GROUP" ? one : { ...one, ref: blind(one.ref) })),
+    AgendaItem: tables.AgendaItem.map((one) => ({ ...one, title: blind(one.title), speaker: blind(one.speaker) })),
+    SeatingPlan: tables.SeatingPlan.map((plan) => ({
+      ...plan,
+      settings: seatingSettings.parse(plan.settings),
+      constraints: [],
+    })),
+    SeatAssignment: tables.SeatAssignment.map((seat) => ({ ...seat, reason: null })),
+    Task: tables.Task.map((task) => ({
+      ...task,
+      title: blind(task.title).slice(0, 200),
+      standard: blind(task.standard).slice(0, 1000),
+      result: "",
+      doneBy: "",
+    })),
+    Wording: [],
+  }
+}
+
+/** What names a finding in a file: what it says, because its key is made of ids. */
+export const findingSignature = ({ code, about, at, area, sentence }: Finding): string =>
+  `${code}:${fingerprint(JSON.stringify([about, at, area, sentence]))}`
+
+/** Waivers and signatures at gates for the same findings under other names. Waivers for none of them are left out. */
+export const withFindingsAs = (
+  { Waiver, GateClosing }: FileTables,
+  names: ReadonlyMap<string, string>,
+): Pick<FileTables, "Waiver" | "GateClosing"> => ({
+  Waiver: [...new Map(Waiver.map((one) => [names.get(one.findingKey), one]))].flatMap(([findingKey, one]) =>
+    findingKey ? { ...one, findingKey } : [],
+  ),
+  GateClosing: GateClosing.map((one) => ({ ...one, redKeys: one.redKeys.map((key) => names.get(key) ?? key) })),
+})

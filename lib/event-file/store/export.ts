@@ -1,0 +1,110 @@
+import type { z } from "zod"
+import { recordHandOut } from "@/lib/audit/store"
+import { findingStream } from "@/lib/checks/queries/stream"
+import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
+import type { PrintMoment } from "@/lib/documents/store/report"
+import { mayRunEvent } from "@/lib/events/policy"
+import { eventFor } from "@/lib/events/queries/access"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { writeZip } from "@/lib/platform/xlsx/zip-write"
+import { findingSignature, withFindingsAs, withoutPersonalData } from "../rules/rewrite"
+import { type EventFile, type exportEventAsk, FILE_VERSION, LARGEST_FILE_MB } from "../schema/file"
+import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
+
+const OWN = `"eventId" = $1`
+const among = (column: string, table: string, where = OWN, key = "id"): string =>
+  `"${column}" IN (SELECT "${key}" FROM "${table}" WHERE ${where})`
+const ROOMS = `(${among("id", "Meeting", OWN, "roomId")} OR ${among("id", "Hall", among("id", "SeatingPlan", OWN, "hallId"), "roomId")})`
+const venues = (column: string): string => among(column, "Room", ROOMS, "venueId")
+const PUBLISHED = `${OWN} AND status = 'PUBLISHED'`
+
+/** Which rows belong to the event `$1`, for tables that do not simply belong to the first table they refer to. */
+const ROWS: Partial<Record<FileTable, string>> = {
+  Event: "id = $1",
+  Venue: venues("id"),
+  TravelTime: `${venues("fromVenueId")} AND ${venues("toVenueId")}`,
+  Room: ROOMS,
+  Person: among("id", "Participation", OWN, "personId"),
+  Task: OWN,
+  SeatingRelease: `${among("planId", "SeatingPlan")} AND status = 'APPROVED'`,
+  PlanVersion: PUBLISHED,
+  Itinerary: among("versionId", "PlanVersion", `${PUBLISHED} ORDER BY number DESC LIMIT 1`),
+  PersonalLink: `${among("participationId", "Participation")} AND "lastOpenedAt" IS NOT NULL`,
+  RegisterEntry: among("meetingId", "Register", OWN, "meetingId"),
+}
+
+function whereOf(table: FileTable): string {
+  const { name = "", refers = "Event" } = fileColumns(table).find((column) => column.refers) ?? {}
+  return ROWS[table] ?? (refers === "Event" ? OWN : among(name, refers, whereOf(refers)))
+}
+
+export const columnList = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(", ")
+
+/** One statement, so that all tables are of one moment. Its text holds only names from the format. */
+async function readTablesOf(eventId: string): Promise<FileTables> {
+  const selects = FILE_TABLES.map((table) => {
+    const columns = columnList(fileColumns(table).map(({ name }) => name))
+    return `SELECT '${table}' AS name, coalesce(json_agg(one), '[]')::text AS rows FROM (SELECT ${columns} FROM "${table}" WHERE ${whereOf(table)} ORDER BY 1) one`
+  })
+  const found = await db().$queryRawUnsafe<{ name: string; rows: string }[]>(selects.join(" UNION ALL "), eventId)
+  return Object.fromEntries(found.map(({ name, rows }) => [name, JSON.parse(rows)])) as FileTables
+}
+
+/** The name of the text inside a packed file. */
+export const PACKED_NAME = "event.json"
+
+/** An event as one file, recorded as handed out. Null unless the actor runs the event. */
+export async function exportEvent(
+  actor: Actor,
+  eventId: string,
+  { personalData, packed }: { personalData: boolean; packed: boolean },
+  now: Date,
+) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const { title } = access.event
+  const read = await readTablesOf(eventId)
+  const findings =
+    read.Waiver.length + read.GateClosing.length > 0 ? (await findingStream(access.event, db())).findings : []
+  const whole = { ...read, ...withFindingsAs(read, new Map(findings.map((one) => [one.key, findingSignature(one)]))) }
+  const office = pick(await officeSettingsOf(), ["ownDays", "severities"])
+  const file: EventFile = {
+    format: "huiwu-event",
+    version: FILE_VERSION,
+    exportedAt: now.toISOString(),
+    personalData,
+    office,
+    tables: personalData ? whole : withoutPersonalData(whole),
+  }
+  const text = Buffer.from(JSON.stringify(file))
+  const people = personalData ? read.Participation.map(({ id }) => id) : []
+  await recordHandOut(actor, {
+    eventId,
+    action: "event.export",
+    subject: { kind: "event", id: eventId, title },
+    people,
+    version: "draft",
+  })
+  return {
+    title,
+    readable: text.length <= LARGEST_FILE_MB * 2 ** 20,
+    bytes: packed ? writeZip([{ name: PACKED_NAME, text }]) : text,
+  }
+}
+
+/** The packed file for a browser. Refuses no_such_event, and too_large_to_read_back. */
+export async function downloadEvent(
+  actor: UserActor,
+  { eventId, personal }: z.output<typeof exportEventAsk>,
+  { now }: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const made = await exportEvent(actor, eventId, { personalData: personal === "yes", packed: true }, now)
+  if (!made) return refuse({ code: "no_such_event" })
+  return made.readable
+    ? accept({ bytes: made.bytes, fileName: `${made.title}.zip`, contentType: "application/zip" })
+    : refuse({ code: "too_large_to_read_back" })
+}

@@ -1,0 +1,184 @@
+import { writeAudit } from "@/lib/audit/store"
+import { findingStream } from "@/lib/checks/queries/stream"
+import { mayCreateEvent, maySeeEvent } from "@/lib/events/policy"
+import { recountLeadTimes } from "@/lib/events/store/lead-times"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import { ledgerTransaction } from "@/lib/ledger/store/transaction"
+import { rewriteHolds } from "@/lib/meetings/store/holds"
+import { openMeetings } from "@/lib/meetings/store/open"
+import type { Tx } from "@/lib/platform/db"
+import { isRefusedData } from "@/lib/platform/db-errors"
+import { newId } from "@/lib/platform/new-id"
+import { Unreadable } from "@/lib/platform/xlsx/limits"
+import { openZip } from "@/lib/platform/xlsx/zip"
+import { parseEventFile, rowsIn } from "../rules/read"
+import { findingSignature, forNextTime, withFindingsAs, withNewIds } from "../rules/rewrite"
+import { type EventFile, LARGEST_FILE_MB, type NextTime } from "../schema/file"
+import { FILE_TABLES, type FileTable, type FileTables } from "../schema/tables"
+import { columnList, PACKED_NAME } from "./export"
+
+export const TOO_BIG = refuse({ code: "event_file_too_big", limitMb: LARGEST_FILE_MB })
+
+/** Reads an event file, packed or not. Refuses event_file_too_big, and as `parseEventFile`. */
+export function readEventFile(bytes: Uint8Array): Outcome<EventFile> {
+  const most = LARGEST_FILE_MB * 2 ** 20
+  if (bytes.length > most) return TOO_BIG
+  try {
+    const packed = bytes[0] === 0x50 && bytes[1] === 0x4b
+    return parseEventFile(
+      packed ? (openZip(bytes, most).read(PACKED_NAME) ?? "") : new TextDecoder("utf-8", { fatal: true }).decode(bytes),
+    )
+  } catch (error) {
+    return error instanceof Unreadable && error.refusal.code === "file_unpacks_too_big"
+      ? TOO_BIG
+      : refuse({ code: "event_file_broken" })
+  }
+}
+
+/**
+ * What the installation has already, as its id by the file's: venues and rooms of the same name, and the same persons if the
+ * actor can see them. Nothing of these is changed. A room with other seats than the file's is not the same; its name gets a number.
+ */
+async function matchExisting(tx: Tx, actor: Actor, tables: FileTables) {
+  const known = new Map<string, string>()
+  const renamed: string[] = []
+  const venues = await tx.venue.findMany({
+    where: { name: { in: tables.Venue.map(({ name }) => name) } },
+    include: { rooms: { include: { hall: true } } },
+  })
+  for (const { id, name } of tables.Venue) for (const venue of venues) if (venue.name === name) known.set(id, venue.id)
+  const Room = tables.Room.map((room) => {
+    const there = venues.find(({ id }) => id === known.get(room.venueId))?.rooms ?? []
+    const hall = tables.Hall.find(({ roomId }) => roomId === room.id)
+    for (let number = 1; ; number++) {
+      const name = number === 1 ? room.name : `${room.name} (${number})`
+      const same = there.find((one) => one.name === name)
+      if (same && hall && !isSame(same.hall?.description, hall.description)) continue
+      if (same) known.set(room.id, same.id)
+      if (same?.hall && hall) known.set(hall.id, same.hall.id)
+      if (number > 1) renamed.push(name)
+      return { ...room, name }
+    }
+  })
+  const seen = maySeeEvent(actor, null)
+    ? {}
+    : { participations: { some: { event: { members: { some: { userId: actorId(actor) } } } } } }
+  const persons = await tx.person.findMany({
+    where: { id: { in: tables.Person.map(({ id }) => id) }, ...seen },
+    select: { id: true, name: true },
+  })
+  const names = new Map(persons.map(({ id, name }) => [id, name]))
+  for (const { id, name } of tables.Person) if (names.get(id) === name) known.set(id, id)
+  // No file approves the use of a room that has a keeper here, or writes the past of somebody who is known here.
+  const kept: Partial<FileTables> = {
+    RoomConfirmation: tables.RoomConfirmation.filter(({ roomId }) => !known.has(roomId)),
+    SeatHistory: tables.SeatHistory.filter(({ personId }) => !known.has(personId)),
+    TravelTime: tables.TravelTime.filter(
+      ({ fromVenueId, toVenueId }) => !known.has(fromVenueId) || !known.has(toVenueId),
+    ),
+  }
+  return { known, renamed, tables: { ...tables, ...kept, Room } }
+}
+
+/** Refuses rows that the database does not take: the same seat twice, a character that no text can hold. */
+async function insertTable(tx: Tx, table: FileTable, rows: readonly object[]): Promise<Outcome<null>> {
+  if (!rows[0]) return accept(null)
+  const columns = columnList(Object.keys(rows[0]))
+  try {
+    await tx.$executeRawUnsafe(
+      `INSERT INTO "${table}" (${columns}) SELECT ${columns} FROM json_populate_recordset(NULL::"${table}", $1::json)`,
+      JSON.stringify(rows),
+    )
+    return accept(null)
+  } catch (error) {
+    if (!isRefusedData(error)) throw error
+    return refuse({ code: "event_file_wrong", at: `tables.${table}` })
+  }
+}
+
+/** `renamed`: rooms that were added beside one of the same name with other seats. */
+export type ImportedEvent = {
+  eventId: string
+  title: string
+  startsOn: string
+  people: number
+  meetings: number
+  tasks: number
+  renamed: string[]
+}
+
+/**
+ * Makes a new event of a file, in one transaction. Nobody is sent anything. Rooms that are taken show as conflicts. Refusals:
+ * not_allowed, event_file_wrong.
+ */
+export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: NextTime, now: Date) =>
+  ledgerTransaction<ImportedEvent, Refusal>(
+    async (tx) => {
+      if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
+      const {
+        known,
+        renamed,
+        tables: matched,
+      } = await matchExisting(tx, actor, startsOn ? forNextTime(file.tables, startsOn, now) : file.tables)
+      const tables = withNewIds(matched, known, newId)
+      const event = {
+        ...(tables.Event[0] as FileTables["Event"][number]),
+        ...(title ? { title, shortTitle: title.slice(0, 40) } : {}),
+      }
+      const existing = new Set<unknown>(known.values())
+      const PersonalLink = tables.PersonalLink.map((link) => ({ ...link, tokenHash: link.id, revokedAt: now }))
+      const first: FileTables = { ...tables, Event: [event], PersonalLink, Waiver: [], GateClosing: [] }
+      for (const table of FILE_TABLES) {
+        const written = await insertTable(
+          tx,
+          table,
+          rowsIn(first, table).filter(({ id }) => !existing.has(id)),
+        )
+        if (!written.ok) return written
+      }
+      if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
+      const opened = await openMeetings(tx, actor, event.id)
+      if (!opened.ok) return opened
+      const held = await rewriteHolds(tx, opened.value, new Set())
+      if (!held.ok) return held
+      if (startsOn) await recountLeadTimes(tx, event)
+      const findings =
+        tables.Waiver.length + tables.GateClosing.length > 0
+          ? (await findingStream(opened.value.event, tx)).findings
+          : []
+      const signed = withFindingsAs(tables, new Map(findings.map((one) => [findingSignature(one), one.key])))
+      for (const table of ["Waiver", "GateClosing"] as const) {
+        const written = await insertTable(tx, table, signed[table])
+        if (!written.ok) return written
+      }
+      const after = {
+        title: event.title,
+        startsOn: event.startsOn,
+        people: tables.Participation.length,
+        meetings: tables.Meeting.length,
+        tasks: tables.Task.length,
+      }
+      await writeAudit(tx, actor, {
+        eventId: event.id,
+        action: "event.import",
+        subject: { kind: "event", id: event.id, title: event.title },
+        after,
+      })
+      return accept({ ...after, eventId: event.id, renamed })
+    },
+    { timeoutMs: 120_000 },
+  )
+
+/** Reads and imports what a browser has sent. */
+export async function uploadEvent(
+  actor: Actor,
+  bytes: Uint8Array,
+  next: NextTime,
+  now: Date,
+): Promise<Outcome<ImportedEvent>> {
+  if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
+  const file = readEventFile(bytes)
+  return file.ok ? importEvent(actor, file.value, next, now) : file
+}

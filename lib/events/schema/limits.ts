@@ -1,0 +1,20 @@
+import { z } from "zod"
+
+const upTo = (most: number, usual: number) => z.number().int().min(0).max(most).default(usual)
+
+/** The local figures that checks and reminders go by (handbook §3.1, §7). 0 = no limit. */
+export const limitSettings = z.object({
+  /** Days before the first meeting by which the notice has gone out. */
+  noticeDays: upTo(90, 7),
+  speechMinutes: upTo(120, 15),
+  mostPeople: upTo(20_000, 0),
+  mostDays: upTo(60, 0),
+  /** Staff as a percentage of all others. */
+  staffPercent: upTo(100, 20),
+  /** Tasks of one person that are due in the same hour. */
+  tasksPerHour: upTo(100, 8),
+  /** Local hours between which no reminder is sent. */
+  quietFrom: upTo(23, 21),
+  quietTo: upTo(23, 7),
+})
+export type LimitSettings = z.output<typeof limitSettings>

@@ -1,0 +1,57 @@
+import type { EventHead } from "@/lib/events/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { Sentence } from "@/lib/kernel/sentence"
+import type { Check, CheckSet, Found } from "../schema"
+
+/** What every check of details may ask for. `now` is in minutes since the epoch. */
+export type EventPart = { readonly event: EventHead }
+export type NowPart = { readonly now: number }
+
+/** One case of a check. Its key is made of its meeting's time, its values and `also`: when any of them changes, a waiver ends. */
+export type DetailHit = Pick<Found, "area" | "ownerId" | "evidence" | "mend" | "severity"> & {
+  readonly meeting?: { readonly id: string; readonly title: string; readonly from: number | null }
+  readonly values?: Sentence["values"]
+  readonly also?: string
+}
+type DetailCheck<Snapshot> = Check & { readonly find: (snapshot: Snapshot) => readonly DetailHit[] }
+
+export type DetailChecks<Snapshot> = Readonly<Record<string, DetailCheck<Snapshot>>>
+
+/** Checks with one small rule each. Their sentences are `details.findings.<code>`; cases of one check are shown as a group. */
+export const detailChecks = <Snapshot extends object>(
+  noun: string,
+  needs: readonly (keyof Snapshot & string)[],
+  checks: DetailChecks<Snapshot>,
+): CheckSet<Snapshot> => ({
+  noun,
+  needs,
+  checks,
+  words: "details",
+  find: (snapshot) =>
+    Object.entries(checks).flatMap(([code, check]) =>
+      check.find(snapshot).map(({ meeting, values = {}, also, ...rest }) => ({
+        ...rest,
+        code,
+        key: `${code}:${meeting?.id ?? ""}:${fingerprint(JSON.stringify([meeting?.from, values, also]))}`,
+        cause: code,
+        meetingIds: meeting ? [meeting.id] : [],
+        at: meeting?.from ?? null,
+        about: meeting?.title,
+        sentence: { key: `findings.${code}`, values },
+      })),
+    ),
+})
+
+const NAMED = 5
+
+/** One case for all these people or things, however many they are, with the values `names`, `count` and `more`. None for none. */
+export function hitForAll(names: readonly string[], hit: DetailHit = {}): DetailHit[] {
+  if (names.length === 0) return []
+  const values = {
+    ...hit.values,
+    names: { list: names.slice(0, NAMED) },
+    count: names.length,
+    more: String(names.length > NAMED),
+  }
+  return [{ ...hit, values, also: `${hit.also} ${names}` }]
+}

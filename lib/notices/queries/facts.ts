@@ -1,0 +1,31 @@
+import { PREPARED, type Tx } from "@/lib/platform/db"
+import type { NoticeFacts } from "../checks"
+import { newestPublished, REACH, saidAbout } from "./receipts"
+
+/** Callers check permissions. */
+export async function noticeFactsOf(eventId: string, tx: Tx): Promise<NoticeFacts> {
+  const [row] = await tx.$queryRaw<{ facts: NoticeFacts }[]>`
+    ${PREPARED} WITH told AS (
+      SELECT r."participationId" AS id, said.id IS NULL AS unanswered, said."seenVersion" < v.number AS outdated,
+        v.number > 1 AND coalesce(said."saidAt" < n."createdAt", true) AND ${REACH} <> 'seen' AS unseen
+      FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
+      LEFT JOIN "Presence" said ON ${saidAbout}
+      WHERE n."eventId" = ${eventId} AND n.kind = 'PUBLISHED' AND ${newestPublished}
+    ), asked AS (
+      SELECT place.id, place."personId", said.answer, said.decision, said."decidedAt" FROM "Presence" said
+      JOIN "Participation" place ON place.id = said."participationId"
+      WHERE place."eventId" = ${eventId} AND said."endedAt" IS NULL AND said.decision IN ('PENDING', 'REFUSED'))
+    SELECT json_build_object(
+      'firstSentAt', (SELECT floor(extract(epoch FROM min("createdAt")) / 60) FROM "Notice" WHERE "eventId" = ${eventId}),
+      'never', ARRAY(SELECT id FROM "Participation" place WHERE "eventId" = ${eventId} AND category <> 'STAFF' AND EXISTS (SELECT FROM told)
+        AND (SELECT 1 FROM "NoticeRecipient" WHERE "participationId" = place.id LIMIT 1) IS NULL),
+      'unanswered', ARRAY(SELECT id FROM told WHERE unanswered),
+      'unseen', ARRAY(SELECT id FROM told WHERE unseen),
+      'outdated', ARRAY(SELECT id FROM told WHERE outdated AND NOT unseen),
+      'leaveOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'LEAVE'),
+      'substituteOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'SUBSTITUTE'),
+      'refusalUntold', ARRAY(SELECT id FROM asked WHERE decision = 'REFUSED' AND (SELECT email FROM "Person" WHERE id = "personId") = ''
+        AND NOT EXISTS (SELECT FROM "PersonalLink" WHERE "participationId" = asked.id AND "lastOpenedAt" >= "decidedAt"))) AS facts`
+  if (!row) throw new Error("a SELECT without FROM has one row")
+  return row.facts
+}

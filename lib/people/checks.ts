@@ -1,0 +1,164 @@
+import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Participant } from "./schema"
+
+/** What the checks need of people beyond the plan, by participation id. It holds no numbers or addresses. */
+export type ListFacts = {
+  readonly unreachable: readonly string[]
+  /** Those who have the same name and the same phone. */
+  readonly doubles: readonly (readonly string[])[]
+  /** Characters in names that the print fonts lack. */
+  readonly unprintable: readonly string[]
+}
+type Part = EventPart & { readonly plan: { readonly participants: readonly Participant[] }; readonly list: ListFacts }
+
+const HEAD = /^(代表团)?[团组]长$/u
+const namesOf = (people: readonly Participant[]): string[] => people.map(({ name }) => name)
+/** The sets of people who share a key. Those with the key "" share nothing. */
+const sharing = (people: readonly Participant[], keyOf: (person: Participant) => string): Participant[][] =>
+  [...groupedBy(people, keyOf)].flatMap(([key, own]) => (key !== "" && own.length > 1 ? [own] : []))
+const headsAmong = (people: readonly Participant[]) =>
+  people.filter(({ duty, groupId }) => groupId !== null && HEAD.test(duty))
+const doublesIn = ({ plan, list }: Part) =>
+  list.doubles.map((ids) => plan.participants.filter(({ id }) => ids.includes(id)))
+const ofList = { area: "people", mendedAt: "list" } as const
+
+const ofPersons: DetailChecks<Part> = {
+  listed_twice: {
+    ...ofList,
+    severity: "blocksGate",
+    source: "handbook 30, 59",
+    find: (part) =>
+      hitForAll(doublesIn(part).flatMap((own) => (headsAmong(own).length < 2 ? (own[0]?.name ?? []) : []))),
+  },
+  leads_two_groups: {
+    ...ofList,
+    severity: "blocksGate",
+    source: "handbook 78",
+    find: (part) =>
+      doublesIn(part)
+        .map(headsAmong)
+        .flatMap((own) =>
+          own.length > 1
+            ? hitForAll(
+                own.map(({ groupName }) => groupName),
+                { values: { name: own[0]?.name ?? "" } },
+              )
+            : [],
+        ),
+  },
+  namesakes_alike: {
+    ...ofList,
+    area: "cards",
+    severity: "warning",
+    source: "handbook 59",
+    find({ plan, list }) {
+      const doubles = new Set(list.doubles.flat())
+      const namesakes = sharing(plan.participants, ({ id, name }) => (doubles.has(id) ? "" : name)).flat()
+      return hitForAll(
+        sharing(namesakes, (one) => [one.name, one.groupId, one.sex, one.ethnicity, one.unit].join()).flatMap(
+          ([first]) => first?.name ?? [],
+        ),
+      )
+    },
+  },
+  name_with_stray_sign: {
+    ...ofList,
+    area: "cards",
+    severity: "blocksGate",
+    source: "handbook 58",
+    find: ({ plan }) =>
+      hitForAll(
+        namesOf(plan.participants).filter((name) =>
+          /[?？*□\ufffd\u2e80-\u2fdf\uf900-\ufaff]|\p{Script=Han}[\w\s]/u.test(name),
+        ),
+      ),
+  },
+  name_unprintable: {
+    ...ofList,
+    area: "cards",
+    severity: "blocksGate",
+    source: "handbook 60",
+    find: ({ plan, list }) =>
+      hitForAll(namesOf(plan.participants).filter((name) => list.unprintable.some((sign) => name.includes(sign)))),
+  },
+  unreachable: {
+    ...ofList,
+    area: "notice",
+    severity: "warning",
+    source: "handbook 24, 78",
+    find({ plan, list }) {
+      const ids = new Set(list.unreachable)
+      return hitForAll(namesOf(plan.participants.filter(({ id }) => ids.has(id))))
+    },
+  },
+}
+
+const ofGroups: DetailChecks<Part> = {
+  group_without_head: {
+    ...ofList,
+    severity: "warning",
+    source: "handbook 33, 78",
+    find: ({ plan }) =>
+      hitForAll(
+        [...groupedBy(plan.participants, ({ groupName }) => groupName)].flatMap(([name, own]) =>
+          name !== "" && headsAmong(own).length === 0 ? name : [],
+        ),
+      ),
+  },
+  group_with_two_heads: {
+    ...ofList,
+    severity: "warning",
+    source: "handbook 78",
+    // A delegation may have several 组长 of its small groups.
+    find: ({ plan }) =>
+      sharing(headsAmong(plan.participants), ({ category, duty, groupName }) =>
+        category !== "STAFF" && duty === "组长" ? "" : groupName,
+      ).flatMap((own) => hitForAll(namesOf(own), { values: { group: own[0]?.groupName ?? "" } })),
+  },
+  without_delegation: {
+    ...ofList,
+    severity: "warning",
+    source: "代表法 14",
+    find({ plan }) {
+      const deputies = plan.participants.filter(({ category }) => category === "DEPUTY")
+      return deputies.some(({ groupId }) => groupId !== null)
+        ? hitForAll(namesOf(deputies.filter(({ groupId }) => groupId === null)))
+        : []
+    },
+  },
+  rank_twice: {
+    area: "seats",
+    mendedAt: "people",
+    severity: "blocksGate",
+    source: "handbook 41",
+    find: ({ plan }) =>
+      sharing(plan.participants, ({ rank, standsForId }) => (standsForId ? "" : String(rank ?? ""))).flatMap((own) =>
+        hitForAll(namesOf(own), { values: { rank: own[0]?.rank ?? 0 } }),
+      ),
+  },
+  too_many_staff: {
+    ...ofList,
+    severity: "warning",
+    source: "handbook 79",
+    find({ plan: { participants }, event }) {
+      const most = event.settings.limits.staffPercent
+      const count = participants.filter(({ category }) => category === "STAFF").length
+      // A small meeting needs a few hands, whatever its size.
+      return most > 0 && count > 10 && 100 * count > most * (participants.length - count)
+        ? [{ values: { count, most } }]
+        : []
+    },
+  },
+  too_many_people: {
+    ...ofList,
+    severity: "warning",
+    source: "handbook 17",
+    find({ plan: { participants }, event }) {
+      const most = event.settings.limits.mostPeople
+      return most > 0 && participants.length > most ? [{ values: { count: participants.length, most } }] : []
+    },
+  },
+}
+
+export const peopleChecks = detailChecks<Part>("people", ["plan", "event", "list"], { ...ofPersons, ...ofGroups })

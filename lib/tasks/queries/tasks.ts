@@ -1,0 +1,147 @@
+import { eventFor } from "@/lib/events/queries/access"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { participantsOf } from "@/lib/people/queries/participants"
+import { displayNames } from "@/lib/people/rules/display-names"
+import type { Participant } from "@/lib/people/schema"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { mayReadTasks } from "../policy"
+import { keyTaskGaps } from "../rules/key-tasks"
+import { peopleOfTask, worksOn } from "../rules/task"
+import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
+
+const iso = (column: string) =>
+  Prisma.raw(`to_char("${column}" AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "${column}"`)
+
+type StoredTask = TaskRecord & { revision: number; doneBy: string }
+
+/** All tasks of an event, soonest first. Read as one JSON value, because every page's checks need them. Callers check permissions. */
+export async function taskRecords(eventId: string, tx: Tx = db()): Promise<StoredTask[]> {
+  const [row] = await tx.$queryRaw<{ tasks: string }[]>`
+    ${PREPARED} SELECT coalesce(json_agg(task ORDER BY "dueAt", position, priority, id), '[]')::text AS tasks FROM (
+      SELECT id, "meetingId", kind, title, standard, area, stage, proof, "ownerId", "backupId", "leaderId", "afterIds", "leadDays",
+        priority, position, status, result, revision, "doneBy", ${Prisma.join(["dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
+        ARRAY(SELECT "participationId" FROM "TaskHelper" WHERE "taskId" = "Task".id ORDER BY 1) AS "helperIds"
+      FROM "Task" WHERE "eventId" = ${eventId}) task`
+  return JSON.parse(row?.tasks ?? "[]") as StoredTask[]
+}
+
+/** Who answers for which area. Callers check permissions. */
+export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaLeadRow[]> =>
+  (await tx.areaLead.findMany({ where: { eventId }, omit: { eventId: true } })) as AreaLeadRow[]
+
+export type StaffChoice = { id: string; name: string; groupName: string; duty: string }
+
+/** The tasks of an event with names, and what their forms offer. Callers check permissions. */
+export async function taskDesk(eventId: string) {
+  const [records, meetings, files] = await Promise.all([
+    taskRecords(eventId),
+    db().meeting.findMany({
+      where: { eventId },
+      select: { id: true, title: true, kind: true, startsAt: true, cancelledAt: true },
+      orderBy: [{ startsAt: { sort: "asc", nulls: "last" } }, { position: "asc" }],
+    }),
+    db().taskFile.findMany({ where: { task: { eventId } }, omit: { bytes: true }, orderBy: { id: "asc" } }),
+  ])
+  const named = [...new Set(records.flatMap(peopleOfTask))]
+  const wanted = await db().participation.findMany({
+    where: { eventId, OR: [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: named } }] },
+    select: { id: true },
+  })
+  const people = await participantsOf(
+    eventId,
+    db(),
+    wanted.map(({ id }) => id),
+  )
+  const names = displayNames(people)
+  const choice = ({ id, groupName, duty }: Participant): StaffChoice => ({
+    id,
+    name: names.get(id) ?? "",
+    groupName,
+    duty,
+  })
+  const nameOf = (id: string | null): string => names.get(id ?? "") ?? ""
+  const groups = new Map(people.map(({ id, groupName }) => [id, groupName]))
+  const titles = new Map(meetings.map(({ id, title }) => [id, title]))
+  const filesOf = groupedBy(files, ({ taskId }) => taskId)
+  const tasks = records.map(
+    (task): TaskDto => ({
+      ...task,
+      eventId,
+      meetingTitle: titles.get(task.meetingId ?? "") ?? "",
+      ownerName: nameOf(task.ownerId),
+      ownerGroup: groups.get(task.ownerId ?? "") ?? "",
+      backupName: nameOf(task.backupId),
+      leaderName: nameOf(task.leaderId),
+      helpers: task.helperIds.map((id) => ({ id, name: nameOf(id) })),
+      files: filesOf.get(task.id) ?? [],
+    }),
+  )
+  const gaps = keyTaskGaps(
+    meetings.map((meeting) => ({ ...meeting, cancelled: meeting.cancelledAt !== null })),
+    tasks,
+  )
+  return {
+    tasks,
+    staff: people.filter(({ category }) => category === "STAFF").map(choice),
+    /** Possible leading officials: also those with a rank. */
+    leaders: people.map(choice),
+    missing: gaps.filter(({ missing }) => missing).length,
+    meetings: meetings.map(({ id, title, startsAt }) => ({ id, title, startsAt: startsAt?.toISOString() ?? null })),
+  }
+}
+
+/** `taskDesk` for a user. Null when they may not see the event's tasks. */
+export async function tasksFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  return access && mayReadTasks(actor) ? { ...access, ...(await taskDesk(eventId)) } : null
+}
+
+/** The tasks of one staff member in one event, for the printed list. Null when not found. */
+export async function tasksOfPerson(actor: Actor, eventId: string, participationId: string) {
+  const found = await tasksFor(actor, eventId)
+  const person = found?.leaders.find(({ id }) => id === participationId)
+  return found && person ? { ...found, person, tasks: found.tasks.filter((task) => worksOn(task, person.id)) } : null
+}
+
+const WITH_TASKS = [{ ownedTasks: { some: {} } }, { helpedTasks: { some: {} } }, { backedTasks: { some: {} } }]
+
+/** The places in running events of the person linked to an account, where they have tasks. Null when none is linked. */
+export async function placesWithTasks(actor: UserActor) {
+  const user = await db().user.findUnique({ where: { id: actor.id }, select: { personId: true } })
+  if (!user?.personId) return null
+  const event = {
+    archivedAt: null,
+    ...(actor.role === "ADMINISTRATOR" ? {} : { members: { some: { userId: actor.id } } }),
+  }
+  return db().participation.findMany({
+    where: { personId: user.personId, event, OR: WITH_TASKS },
+    select: { id: true, eventId: true, event: { select: { shortTitle: true, zone: true } } },
+    orderBy: { event: { startsOn: "desc" } },
+  })
+}
+
+/** The tasks that somebody owns, helps with or stands by for. Callers check permissions. */
+export const ownTasks = async (eventId: string, participationId: string): Promise<TaskDto[]> =>
+  (await taskDesk(eventId)).tasks.filter((task) => worksOn(task, participationId))
+
+/** The user's own tasks in all their events. */
+export async function myTasks(actor: UserActor) {
+  const places = await placesWithTasks(actor)
+  const events = await Promise.all(
+    (places ?? []).map(async ({ id, eventId, event }) => ({
+      ...event,
+      eventId,
+      participationId: id,
+      tasks: await ownTasks(eventId, id),
+    })),
+  )
+  return { linked: places !== null, events, tasks: events.flatMap(({ tasks }) => tasks) }
+}
+
+/** A file of a task. Null when the actor may not see it. */
+export async function taskFileFor(actor: Actor, eventId: string, id: string) {
+  const allowed = mayReadTasks(actor) && (await eventFor(actor, eventId))
+  return allowed ? db().taskFile.findFirst({ where: { id, task: { eventId } } }) : null
+}

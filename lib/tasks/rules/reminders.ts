@@ -1,0 +1,59 @@
+import type { EventHead } from "@/lib/events/schema"
+import type { LimitSettings } from "@/lib/events/schema/limits"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf, midnightOf, minuteOfDay, type Zone } from "@/lib/kernel/zoned"
+import type { TaskRecord } from "../schema"
+import { isOverdue } from "./key-tasks"
+import { isUnaccepted } from "./task"
+
+/** `mark` is kept with the task, so that nothing is said twice. */
+export type TaskReminder = {
+  readonly to: string
+  readonly why: "given" | "moved" | "dueSoon" | "unaccepted" | "overdue"
+  readonly mark: string
+}
+
+/** Milliseconds after the owner was reminded until the leading official is told. */
+const ESCALATE = 2 * 3_600_000
+/** What is due sooner (milliseconds) is told even in the quiet hours. */
+const PRESSING = 2 * 3_600_000
+
+function isQuiet(now: Date, zone: Zone, { quietFrom, quietTo }: LimitSettings): boolean {
+  const hour = minuteOfDay(now, zone) / 60
+  return quietFrom <= quietTo ? quietFrom <= hour && hour < quietTo : hour >= quietFrom || hour < quietTo
+}
+
+/**
+ * Who is told what about a task now, the most pressing last. `told`: the marks of earlier reminders, with their times in
+ * milliseconds. The owner always hears before the leading official does.
+ */
+export function remindersFor(
+  task: TaskRecord,
+  told: Readonly<Record<string, number>>,
+  { zone, settings }: Pick<EventHead, "zone" | "settings">,
+  now: Date,
+): TaskReminder[] {
+  const { ownerId, leaderId, dueAt, assignedAt } = task
+  const left = dueAt ? Date.parse(dueAt) - now.getTime() : Number.POSITIVE_INFINITY
+  if (!ownerId || task.status === "DONE" || (isQuiet(now, zone, settings.limits) && Math.abs(left) > PRESSING))
+    return []
+  const given = `${ownerId} ${assignedAt}`
+  const toOwner = (why: TaskReminder["why"], mark: string): TaskReminder => ({ to: ownerId, why, mark })
+  const [lastKnown] = Object.entries(told)
+    .filter(([mark]) => mark.startsWith(`due ${given}`))
+    .sort((a, b) => b[1] - a[1])
+  const news =
+    lastKnown?.[0] === `due ${given} ${dueAt}` ? [] : [toOwner(lastKnown ? "moved" : "given", `due ${given} ${dueAt}`)]
+  const soon = left >= 0 && dueAt !== null && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1)
+  const lapses = [
+    ...(isUnaccepted(task, midnightOf(now, zone)) ? [toOwner("unaccepted", `unaccepted ${given}`)] : []),
+    ...(isOverdue(task, now) ? [toOwner("overdue", `overdue ${given} ${dueAt}`)] : []),
+  ]
+  const upwards = lapses.flatMap(({ why, mark }) =>
+    leaderId && leaderId !== ownerId && now.getTime() - (told[mark] ?? now.getTime()) >= ESCALATE
+      ? { to: leaderId, why, mark: `${mark} ${leaderId}` }
+      : [],
+  )
+  const others = [...(soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []), ...lapses, ...upwards]
+  return [...news, ...others.filter(({ mark }) => told[mark] === undefined)]
+}

@@ -1,0 +1,102 @@
+import { delegateLanguages } from "@/lib/accounts/store/language"
+import type { EventHead } from "@/lib/events/schema"
+import { inEventAs } from "@/lib/events/store/lock"
+import type { SystemActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf } from "@/lib/kernel/zoned"
+import { composeMail } from "@/lib/notices/rules/compose"
+import { enqueue, type OutgoingMail } from "@/lib/notices/store/outbox"
+import { withOwnPages } from "@/lib/notices/store/own-page"
+import { listedPeople } from "@/lib/people/queries/participants"
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayPlanTasks } from "../policy"
+import { taskRecords } from "../queries/tasks"
+import { remindersFor } from "../rules/reminders"
+import { dueText, peopleOfTask } from "../rules/task"
+
+const SYSTEM: SystemActor = { kind: "system", name: "system" }
+/** Days after an event for which its tasks are followed up. */
+const FOLLOWED = 180
+type Told = Record<string, number>
+
+async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
+  const eventId = event.id
+  const rows = await tx.task.findMany({
+    where: { eventId, status: { not: "DONE" } },
+    select: { id: true, told: true, meeting: { select: { title: true, cancelledAt: true } } },
+  })
+  const state = new Map(
+    rows
+      .filter(({ meeting }) => !meeting?.cancelledAt)
+      .map(({ id, told, meeting }) => [id, { told: told as Told, meeting: meeting?.title }]),
+  )
+  const due = (await taskRecords(eventId, tx)).flatMap((task) => {
+    const known = state.get(task.id)
+    return known ? remindersFor(task, known.told, event, now).map((reminder) => ({ ...reminder, ...known, task })) : []
+  })
+  if (due.length === 0) return 0
+  const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])
+  const byPerson = groupedBy(due, ({ to }) => to)
+  const reached = people.filter(({ id, email }) => email !== "" && byPerson.has(id))
+  const pages = await withOwnPages(
+    tx,
+    SYSTEM,
+    eventId,
+    reached.map(({ id }) => id),
+  )
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const mails = reached.map(({ id, name, email }): OutgoingMail => {
+    const locale = languageOfPerson(id)
+    const t = wordsFor(locale, "tasks")
+    const lines = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)].map(([task, reasons]) => {
+      const owner = task.ownerId === id ? "" : people.find((one) => one.id === task.ownerId)?.name
+      const why = listed(
+        reasons.map((one) => t(`remind.${one.why}`)),
+        locale,
+      )
+      return [why, task.title, reasons[0]?.meeting, dueText(task, event.zone, locale), owner]
+        .filter(Boolean)
+        .join(" · ")
+    })
+    const ask = {
+      eventId,
+      eventTitle: event.shortTitle,
+      to: email,
+      name,
+      title: t("remind.title"),
+      body: t("remind.body"),
+      lines,
+      pageOf: pages.has(id) ? id : null,
+      answerBy: null,
+      wantsAnswer: false,
+    }
+    return {
+      kind: "task",
+      dedupeKey: `task:${id}:${now.toISOString()}`,
+      payload: composeMail(ask, wordsFor(locale, "notices")),
+    }
+  })
+  for (const { told, mark } of due) told[mark] = now.getTime()
+  const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
+  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
+  return enqueue(tx, mails, now)
+}
+
+/** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */
+export async function remindOfTasks(now: Date): Promise<number> {
+  const where = {
+    archivedAt: null,
+    endsOn: { gte: dayAfter(dayOf(now, "UTC"), -FOLLOWED) },
+    tasks: { some: { status: { not: "DONE" as const }, ownerId: { not: null } } },
+  }
+  let mails = 0
+  for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
+    const done = await inEventAs(SYSTEM, id, mayPlanTasks, async (tx, event) => accept(await remindIn(tx, event, now)))
+    if (done.ok) mails += done.value
+  }
+  return mails
+}

@@ -1,0 +1,66 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/audit/store"
+import { inEventAs } from "@/lib/events/store/lock"
+import type { Evidence, Found } from "@/lib/findings/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { mayEditWordings } from "./policy"
+import { wordingsOf } from "./queries"
+import type { wordingAsk } from "./schema"
+
+/** Characters of all wordings of an event: they are read by the checks of every page. */
+const MOST = 300_000
+
+/** Creates, changes or removes a wording. Refusals: no_such_meeting, changed_meanwhile, wordings_too_long, and those of `lockForDay`. */
+export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fields }: z.output<typeof wordingAsk>) =>
+  inEventAs(actor, eventId, mayEditWordings, async (tx) => {
+    const all = await wordingsOf(eventId, tx)
+    const before = all.find(({ id }) => id === wordingId)
+    if (wordingId && before?.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    if (fields.meetingId && (await tx.meeting.count({ where: { id: fields.meetingId, eventId } })) === 0)
+      return refuse({ code: "no_such_meeting" })
+    if (all.reduce((sum, one) => sum + (one === before ? 0 : one.text.length), fields.text.length) > MOST)
+      return refuse({ code: "wordings_too_long", most: MOST })
+    const id = wordingId ?? newId()
+    if (fields.text === "") await tx.wording.deleteMany({ where: { id } })
+    else
+      await tx.wording.upsert({
+        where: { id },
+        create: { ...fields, id, eventId },
+        update: { ...fields, revision: revision + 1 },
+      })
+    const action = fields.text === "" ? "wording.delete" : before ? "wording.update" : "wording.create"
+    await writeAudit(tx, actor, {
+      eventId,
+      action,
+      subject: { kind: "wording", id, title: titleOfText(fields.text || (before?.text ?? "")) },
+    })
+    return accept(null)
+  })
+
+const titleOfText = (text: string): string => [...(text.split("\n", 1)[0] ?? "")].slice(0, 30).join("")
+
+/** Makes the change that a finding offers, in the transaction in which it was found. */
+export async function mendWording(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  { wordingId: id, places }: NonNullable<Found["mend"]>,
+  { wrong, right }: Evidence,
+): Promise<void> {
+  const before = await tx.wording.findFirstOrThrow({ where: { id, eventId } })
+  const text = places.reduceRight(
+    (whole, at) => whole.slice(0, at) + right + whole.slice(at + wrong.length),
+    before.text,
+  )
+  await tx.wording.update({ where: { id }, data: { text, revision: { increment: 1 } } })
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "wording.update",
+    subject: { kind: "wording", id, title: titleOfText(text) },
+    before: { wording: wrong },
+    after: { wording: right },
+  })
+}

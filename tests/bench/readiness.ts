@@ -1,0 +1,125 @@
+import { spawnSync } from "node:child_process"
+import { writeFileSync } from "node:fs"
+import path from "node:path"
+import { findingStream, forgetFindings } from "@/lib/checks/queries/stream"
+import { exportEvent } from "@/lib/event-file/store/export"
+import { uploadEvent } from "@/lib/event-file/store/import"
+import { type EventAccess, eventFor } from "@/lib/events/queries/access"
+import { WORK_AREAS } from "@/lib/findings/schema/areas"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { readTaskLine } from "@/lib/tasks/rules/line"
+import { assignOwner } from "@/lib/tasks/store/plan"
+import { accepted } from "@/tests/store/publish/flow"
+import { freePort } from "@/tests/support/free-port"
+import { largeEvent } from "@/tests/support/large-event"
+import type { BenchLine } from "./line"
+import { median } from "./merge"
+import { prepared } from "./prepared"
+import { startProduct } from "./server/start"
+import { warm } from "./timed"
+
+const NOW = new Date("2027-01-11T01:00:00Z")
+const line = (name: string, value: number, limit: number, note?: string): BenchLine => ({
+  name,
+  value,
+  unit: "ms",
+  limit,
+  note,
+})
+
+/** The median of so many runs of `work` in milliseconds. `before` is not counted. */
+async function middleOf(times: number, work: () => unknown, before?: (run: number) => unknown): Promise<number> {
+  const all: number[] = []
+  for (let run = 0; run < times; run++) {
+    await before?.(run)
+    const from = performance.now()
+    await work()
+    all.push(performance.now() - from)
+  }
+  return median(all)
+}
+
+async function inStore(actor: UserActor) {
+  const { eventId } = await largeEvent(actor)
+  const meetings = await db().meeting.findMany({ where: { eventId } })
+  const staff = Array.from({ length: 60 }, (_, at) => ({
+    id: newId(),
+    name: `${"赵钱孙李周吴"[at % 6]}${"春夏秋冬山水松竹梅兰"[Math.floor(at / 6)]}`,
+  }))
+  await db().person.createMany({ data: staff })
+  const owners = await db().participation.createManyAndReturn({
+    data: staff.map(({ id }) => ({ eventId, personId: id, category: "STAFF" as const })),
+  })
+  const tasks = await db().task.createManyAndReturn({
+    data: Array.from({ length: 1500 }, (_, at) => ({
+      eventId,
+      kind: "OTHER" as const,
+      title: `任务${at}`,
+      area: WORK_AREAS[at % 11],
+      ownerId: owners[at % 59]?.id,
+      meetingId: meetings[at % meetings.length]?.id,
+      dueAt: meetings[at % meetings.length]?.startsAt,
+    })),
+  })
+  const { event } = (await eventFor(actor, eventId)) as EventAccess
+  const check = () => findingStream(event)
+  const cold = await middleOf(7, check, () => forgetFindings(eventId))
+  const edited = await middleOf(9, check, async (run) =>
+    accepted(await assignOwner(actor, { eventId, taskIds: [tasks[run]?.id ?? ""], ownerId: null })),
+  )
+  const ground = {
+    now: NOW,
+    zone: event.zone,
+    staff,
+    meetings: meetings.map(({ id, title }) => ({ id, title, startsAt: null })),
+  }
+  const parsed = warm(
+    () => "明天下午3点前 钱春 摆好桌牌 @全体会议",
+    (typed) => readTaskLine(typed, ground),
+  ).ms
+  const from = performance.now()
+  const bytes =
+    (await exportEvent(actor, eventId, { personalData: true, packed: true }, NOW))?.bytes ?? new Uint8Array()
+  accepted(await uploadEvent(actor, bytes, { startsOn: "2028-01-11", title: "" }, NOW))
+  const lines = [
+    line("Event file written and imported", performance.now() - from, 3000, `${Math.round(bytes.length / 1000)} kB`),
+    line("All checks, read from the database", cold, 300, "3,000 people, 120 meetings, 1,500 tasks"),
+    line("… after a task was edited", edited, 30, "an edit of the plan takes a full run"),
+    line("A task read from a line", parsed, 5),
+  ]
+  return { eventId, bytes, lines }
+}
+
+export async function bench(): Promise<BenchLine[]> {
+  const { data, cookie, made } = await prepared(inStore)
+  const file = path.join(data, "event.zip")
+  writeFileSync(file, made.bytes)
+  const huiwu = (...words: string[]) =>
+    spawnSync(process.execPath, ["bin/huiwu.mjs", ...words], { encoding: "utf8", maxBuffer: 2 ** 26 })
+  const checked = await middleOf(3, () => JSON.parse(huiwu("check", file, "--json").stdout))
+  const started = await middleOf(3, () => huiwu("check", "--help"))
+  const { address, stop } = await startProduct(data, await freePort())
+  let answer: Response | undefined
+  const firstByte = (page: string) =>
+    middleOf(
+      9,
+      async () => {
+        answer = await fetch(address + page, {
+          headers: { cookie: `${cookie.name}=${cookie.value}` },
+          redirect: "error",
+        })
+        if (!answer.ok) throw new Error(`${page} answers ${answer.status}`)
+      },
+      () => answer?.arrayBuffer(),
+    )
+  const board = await firstByte(`/events/${made.eventId}/readiness`)
+  const list = await firstByte("/events")
+  await stop()
+  return [
+    ...made.lines,
+    line("Readiness board, first byte", board, 200, `the list of events: ${list.toFixed(0)} ms`),
+    line("Checked from the file", checked, 1000, `starting the command: ${started.toFixed(0)} ms`),
+  ]
+}

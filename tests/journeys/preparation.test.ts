@@ -1,0 +1,124 @@
+import { execFile } from "node:child_process"
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import path from "node:path"
+import type { Page } from "playwright-core"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { linkTokensFor } from "@/lib/accounts/store/links"
+import { findingStream } from "@/lib/checks/queries/stream"
+import { findingWords } from "@/lib/checks/queries/words"
+import { OPERATOR } from "@/lib/cli/account"
+import { type EventAccess, eventFor } from "@/lib/events/queries/access"
+import { WORK_AREAS } from "@/lib/findings/schema/areas"
+import { clock } from "@/lib/platform/clock"
+import { closeDb } from "@/lib/platform/db"
+import { accepted } from "@/tests/store/publish/flow"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { product } from "@/tests/support/product"
+import { rows, sample } from "./steps/database"
+import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "./steps/look"
+import { signedIn } from "./steps/sign-in"
+
+const EVE = "2027-01-12T01:02:00Z"
+useBrowser(undefined, undefined, EVE)
+const HEADS = ["陆翔", "苏波", "田思旭", "郭勇", "贾蓉"]
+const staffId = async (name = "") =>
+  (
+    await rows<{ id: string }>(
+      `select p.id from "Participation" p join "Person" q on q.id = p."personId" where name = $1 and category = 'STAFF' order by p.id`,
+      [name],
+    )
+  )[0]?.id ?? ""
+
+async function applyWithOwners(page: Page, base: string): Promise<void> {
+  await page.goto(`${base}/tasks/templates`)
+  for (const at of WORK_AREAS.keys()) {
+    await page.locator(`[name="leads.${at}.ownerId"]`).selectOption(await staffId(HEADS[at % HEADS.length]))
+    await page.locator(`[name="leads.${at}.backupId"]`).selectOption(await staffId("蒋毅"))
+  }
+  await pressButton(page, "保存分工")
+  await seeText(page, "分工已保存")
+  await pressButton(page, "生成任务")
+  await page.getByRole("dialog").locator("[type=submit]").click()
+  await seeText(page, /已生成 \d{3} 项任务/)
+  await page.reload()
+  await lookInBoth(page, "templates")
+}
+
+test("tasks come from a template and from a line, are handed over, printed and accepted on a phone", async () => {
+  const eventId = await sample.eventId()
+  const base = `/events/${eventId}`
+  const page = await signedIn("zuzhi")
+  await applyWithOwners(page, base)
+  await page.goto(`${base}/tasks`)
+  await page.getByLabel("一句话添加任务").pressSequentially("今天下午3点前 苏波 擦净备用桌牌 @第一次全体会议")
+  await lookAt(page, "task-line")
+  await page.keyboard.press("Enter")
+  const added = () => rows(`select "ownerId", "dueAt" from "Task" where title = '擦净备用桌牌'`)
+  await expect
+    .poll(added, { timeout: 30_000 })
+    .toEqual([{ ownerId: await staffId("苏波"), dueAt: new Date("2027-01-12T07:00:00Z") }])
+  await pressButton(page, "移交任务")
+  const toId = await staffId("崔雨英")
+  await sendDialog(page, { fromId: await staffId("苏波"), toId, reason: "生病住院" })
+  expect(await added()).toMatchObject([{ ownerId: toId }])
+  for (const [at, paper] of ["会务工作任务分解表", "分派表", "随身任务本"].entries())
+    expect(await readPaper(page, paper, `tasks-${at}`)).toContain("擦净备用桌牌")
+  for (const view of ["table", "board", "calendar", "load", "path"]) {
+    await page.goto(`${base}/tasks?view=${view}`)
+    await lookInBoth(page, `tasks-${view}`)
+  }
+  process.env.DATABASE_URL = product().databaseUrl
+  const [link] = accepted(await linkTokensFor(OPERATOR, eventId, [toId]).finally(closeDb))
+  const phone = await openPage({ viewport: PHONE })
+  await phone.goto(`${link?.path}/tasks`)
+  await lookAt(phone, "own-tasks")
+  await pressButton(phone, "全部接收")
+  await expect
+    .poll(() => rows(`select from "Task" where "ownerId" = $1 and status = 'OPEN'`, [toId]), { timeout: 30_000 })
+    .toEqual([])
+  expect(await (await phone.request.get(`${link?.path}/tasks.ics`)).text()).toContain("擦净备用桌牌")
+}, 300_000)
+
+test("a wrong banner is mended from the board, and a gate is signed with a reason", async () => {
+  const eventId = await sample.eventId()
+  const meetingId = await sample.meetingId(eventId, "4")
+  const page = await signedIn("zuzhi")
+  await page.goto(`/events/${eventId}/readiness/wordings`)
+  await pressButton(page, "添加文稿")
+  await sendDialog(page, { meetingId, kind: "banner", text: "云溪县第十九届人民代表大会第三次会议" })
+  await seeText(page, "发现 1 处不一致")
+  await lookInBoth(page, "wordings")
+  await page.goto(`/events/${eventId}/readiness?row=${meetingId}&area=venue`)
+  await lookInBoth(page, "readiness")
+  await pressButton(page, "采用更正")
+  await page.getByRole("button", { name: "采用更正" }).waitFor({ state: "detached" })
+  expect(await rows(`select text from "Wording"`)).toEqual([{ text: "云溪县第十九届人民代表大会第二次会议" }])
+  await pressButton(page, "签字关闭")
+  await sendDialog(page, { reason: "桌牌今晚印制" })
+  await seeText(page, "桌牌今晚印制")
+  expect(await readPaper(page, "印制检查表", "readiness")).toContain("桌牌今晚印制")
+})
+
+test("the file of an event gives the same findings on an empty installation", async () => {
+  const eventId = await sample.eventId()
+  const page = await signedIn("zuzhi")
+  const folder = mkdtempSync(path.join(tmpdir(), "huiwu-file-"))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = path.join(folder, "event.zip")
+  writeFileSync(file, await (await page.request.get(`/api/events/${eventId}/documents/event-file`)).body())
+  process.env.DATABASE_URL = product().databaseUrl
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(new Date(EVE))
+  onTestFinished(() => stopped.mockRestore())
+  const { event } = (await eventFor(OPERATOR, eventId)) as EventAccess
+  const open = (await findingStream(event).finally(closeDb)).findings.filter(({ waived }) => !waived)
+  const checked = await new Promise<{ code: unknown; out: string; said: string }>((done) =>
+    execFile(process.execPath, ["bin/huiwu.mjs", "check", file, "--json", "--lang", "zh-CN"], (error, out, said) =>
+      done({ code: error?.code ?? 0, out, said }),
+    ),
+  )
+  expect(checked.code, checked.said).toBe(1)
+  expect((JSON.parse(checked.out) as { text: string }[]).map(({ text }) => text).sort()).toEqual(
+    open.map(findingWords("zh-CN", event.zone).finding).sort(),
+  )
+})

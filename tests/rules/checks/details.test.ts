@@ -1,0 +1,78 @@
+import { expect, test } from "vitest"
+import { findingWords } from "@/lib/checks/queries/words"
+import { CHECKS, type EventSnapshot } from "@/lib/checks/rules/registry"
+import { checkLines, type FindMemory, findAll } from "@/lib/findings/rules/find"
+import type { Locale } from "@/lib/kernel/locale"
+import { isSame } from "@/lib/kernel/same"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { wordsFor } from "@/lib/platform/messages"
+import { randomOf } from "../seating/constraints/small"
+import { type CleanEvent, cleanEvent } from "./clean-event"
+import { FAULTS } from "./faults"
+
+// Conflicts, seats, key tasks and stale prints have tables and properties of their own, beside their rules.
+// The clean event lacks the parts that only they read.
+const DETAILS = CHECKS.filter(({ words }) => words === "details")
+const found = (event: CleanEvent, memory?: FindMemory) =>
+  findAll(DETAILS, event as unknown as EventSnapshot, {}, memory)
+const codesIn = (event: CleanEvent) =>
+  found(event)
+    .map(({ code }) => code)
+    .sort()
+const CODES = FAULTS.map(([code]) => code).sort()
+
+function broken(code: string, n: number): CleanEvent {
+  const event = cleanEvent()
+  for (const [own, plant] of FAULTS) if (own === code) plant(event, n)
+  return event
+}
+
+test("a clean event has no finding, and every check has a fault to find", () => {
+  expect(codesIn(cleanEvent())).toEqual([])
+  expect(CODES).toEqual(
+    checkLines(DETAILS)
+      .map(({ code }) => code)
+      .sort(),
+  )
+})
+
+test.each(CODES)("%s alone is found in each of 160 mutations that break it", (code) => {
+  for (let n = 0; n < 160; n++) expect(codesIn(broken(code, n)), `mutation ${n}`).toEqual([code])
+})
+
+test("all faults in one plan are found once each, and can be said in both languages", () => {
+  const event = cleanEvent()
+  for (const [n, [, plant]] of FAULTS.entries()) plant(event, n)
+  expect(codesIn(event)).toEqual(CODES)
+  for (const locale of ["zh-CN", "en"] as const)
+    for (const one of found(event))
+      expect(findingWords(locale, event.event.zone).finding(one)).not.toMatch(/[{}]|findings\.|undefined/)
+})
+
+test("checking only the parts that changed gives what a full run gives", () => {
+  const memory: FindMemory = new Map()
+  const random = randomOf(14)
+  let last = cleanEvent()
+  for (let n = 0; n < 500; n++) {
+    const next = broken(CODES[random(CODES.length)] ?? "", n)
+    last = {
+      ...last,
+      ...Object.fromEntries(
+        Object.entries(next).filter(([part, value]) => !isSame(value, last[part as keyof CleanEvent])),
+      ),
+    }
+    expect(found(last, memory)).toEqual(found(next))
+  }
+})
+
+test("docs/checks.md lists every check", async () => {
+  const said = (locale: Locale, key: string) => messageOfData(wordsFor(locale, "findings"), key)
+  const lines = CHECKS.flatMap(({ checks }) => Object.entries(checks)).map(([code, { severity, source }], at) => {
+    const example = found(broken(code, 0)).map(findingWords("zh-CN", "Asia/Shanghai").finding)
+    return `| ${[at + 1, `\`${code}\``, said("zh-CN", `titles.${code}`), said("en", `explain.${code}`), severity, source, example].join(" | ")} |\n`
+  })
+  const head =
+    "# Checks\n\nWritten from the code by `npx vitest run --project rules checks/details -u`. An office or an event can choose other severities.\n\n"
+  const columns = "| | Code | Name | Rule | Severity | Source | Example |\n|---|---|---|---|---|---|---|\n"
+  await expect(head + columns + lines.join("")).toMatchFileSnapshot("../../../docs/checks.md")
+})

@@ -1,0 +1,73 @@
+import { beforeAll, expect, test, vi } from "vitest"
+import { findingStream } from "@/lib/checks/queries/stream"
+import { CHECKS, type EventSnapshot } from "@/lib/checks/rules/registry"
+import { OPERATOR } from "@/lib/cli/account"
+import { programmePlan } from "@/lib/cli/conflicts/programme-plan"
+import { type EventAccess, eventFor } from "@/lib/events/queries/access"
+import { findAll } from "@/lib/findings/rules/find"
+import type { Finding } from "@/lib/findings/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { clock } from "@/lib/platform/clock"
+import { cleanEvent } from "@/tests/rules/checks/clean-event"
+import { freshDatabase } from "@/tests/support/database"
+import { foreignFile, testWith } from "@/tests/support/foreign-data"
+import { largeEvent } from "@/tests/support/large-event"
+import { sampleAboutToBePublished } from "@/tests/support/sample-event"
+import { makeUser } from "@/tests/support/users"
+
+// What all checks say about whole events. A changed rule shows as a difference: read it, then accept it with -u.
+
+freshDatabase()
+beforeAll(() => {
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(new Date("2027-01-11T06:00:00Z"))
+  return () => stopped.mockRestore()
+})
+
+const report = (lines: readonly string[]) =>
+  [...groupedBy(lines, (line) => line)]
+    .map(([line, same]) => `${line} ×${same.length}\n`)
+    .sort()
+    .join("")
+const kindOf = ({ code, severity }: Finding) => `${code} ${severity}`
+const findingsIn = async (eventId: string) =>
+  (await findingStream(((await eventFor(OPERATOR, eventId)) as EventAccess).event)).findings
+
+test("the sample on its eve", async () => {
+  const findings = await findingsIn((await sampleAboutToBePublished()).eventId)
+  await expect(report(findings.map((one) => `${kindOf(one)} ${one.about ?? "—"}`))).toMatchFileSnapshot(
+    "said/sample.txt",
+  )
+}, 120_000)
+
+test("a generated congress", async () => {
+  const { eventId } = await largeEvent(await makeUser("large", "ORGANISER"), {
+    people: 600,
+    delegations: 12,
+    meetings: 40,
+    tag: "乙",
+  })
+  await expect(report((await findingsIn(eventId)).map(kindOf))).toMatchFileSnapshot("said/generated.txt")
+}, 120_000)
+
+testWith(["schedules/fosdem-2024.xml"], "FOSDEM 2024", async () => {
+  const { plan } = programmePlan("fosdem.xml", foreignFile("schedules/fosdem-2024.xml"), {
+    rooms: null,
+    roster: null,
+    zone: null,
+    kindNames: {},
+  })
+  const clean = cleanEvent()
+  const event = { ...clean.event, startsOn: "2024-02-03", endsOn: "2024-02-04", zone: "Europe/Brussels" }
+  const snapshot = {
+    ...clean,
+    event,
+    plan,
+    texts: [],
+    work: [],
+    tasks: [],
+    stages: [],
+    notices: { ...clean.notices, firstSentAt: 0 },
+    now: Date.parse("2024-02-02") / 60_000,
+  }
+  await expect(report(findAll<EventSnapshot>(CHECKS, snapshot, {}).map(kindOf))).toMatchFileSnapshot("said/fosdem.txt")
+})

@@ -1,0 +1,106 @@
+import { beforeAll, expect, test } from "vitest"
+import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
+import type { FileTable } from "@/lib/event-file/schema/tables"
+import { FILE_TABLES, fileColumns } from "@/lib/event-file/schema/tables"
+import { exportEvent } from "@/lib/event-file/store/export"
+import { uploadEvent } from "@/lib/event-file/store/import"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { applyTemplate } from "@/lib/tasks/store/templates"
+import { freshDatabase } from "@/tests/support/database"
+import { sampleAboutToBePublished } from "@/tests/support/sample-event"
+import { makeUser } from "@/tests/support/users"
+import { accepted, codeOf } from "../publish/flow"
+
+freshDatabase()
+const NOW = new Date("2027-01-04T01:00:00Z")
+let organiser: UserActor
+let eventId: string
+let text: string
+
+const exported = async (personalData: boolean, packed = false) =>
+  Buffer.from((await exportEvent(organiser, eventId, { personalData, packed }, NOW))?.bytes ?? [])
+const upload = (file: string | Buffer, next = {}, actor = organiser) =>
+  uploadEvent(actor, Buffer.from(file), nextTime.parse(next), NOW)
+function edited(edit: (file: EventFile) => unknown): string {
+  const file = JSON.parse(text) as EventFile
+  edit(file)
+  return JSON.stringify(file)
+}
+const setFirst = (table: FileTable, fields: object) => () =>
+  edited(({ tables }) => Object.assign(tables[table][0] ?? {}, fields))
+
+beforeAll(async () => {
+  const sample = await sampleAboutToBePublished()
+  organiser = sample.organiser
+  eventId = sample.eventId
+  accepted(await applyTemplate(organiser, { eventId, name: "人民代表大会会议", meetingId: null }))
+  text = String(await exported(true))
+}, 120_000)
+
+test.each([
+  ["of a later version", () => edited((file) => Object.assign(file, { version: 2 })), "event_file_newer"],
+  ["cut off", () => text.slice(0, -100), "event_file_broken"],
+  ["of 200 MB", () => Buffer.alloc(200 * 2 ** 20), "event_file_too_big"],
+  ["with a misspelt field", setFirst("Meeting", { titel: "会议" }), "event_file_wrong"],
+  ["with words for a time", setFirst("Meeting", { startsAt: "明天" }), "event_file_wrong"],
+  ["with an unknown zone", setFirst("Event", { zone: "Mars" }), "event_file_wrong"],
+  [
+    "with a sign that the database refuses, late in the file",
+    setFirst("Task", { title: "a\u0000b" }),
+    "event_file_wrong",
+  ],
+  ["with an id that is not its own", setFirst("Task", { ownerId: "somebody-else" }), "event_file_stray_id"],
+])("a file %s is refused, and nothing of it stays", async (_, make, code) => {
+  const counts = () => Promise.all([db().event.count(), db().person.count(), db().meeting.count()])
+  const before = await counts()
+  expect(codeOf(await upload(make()))).toBe(code)
+  expect(await counts()).toEqual(before)
+})
+
+test("next year's event keeps weekdays, people and tasks, and nothing that has happened", async () => {
+  const next = accepted(await upload(await exported(true, true), { startsOn: "2028-01-12", title: "第三次会议" }))
+  const starts = async (id: string) =>
+    (
+      await db().meeting.findMany({ where: { eventId: id, startsAt: { not: null } }, orderBy: { startsAt: "asc" } })
+    ).map(({ startsAt }) => Number(startsAt))
+  expect(await starts(next.eventId)).toEqual((await starts(eventId)).map((at) => at + 364 * 86_400_000))
+  expect(
+    await db().task.count({ where: { eventId: next.eventId, status: "OPEN", dueAt: { gt: new Date("2027-09-01") } } }),
+  ).toBe(await db().task.count({ where: { eventId } }))
+  expect(
+    await db().participation.count({
+      where: { eventId: next.eventId, person: { participations: { some: { eventId } } } },
+    }),
+  ).toBe(next.people)
+})
+
+test("without personal data a file holds no name and no number, and can be taken in", async () => {
+  const blind = String(await exported(false))
+  const people = await db().person.findMany({ where: { participations: { some: { eventId } } } })
+  expect(
+    people.flatMap(({ name, phone, email }) => [name, phone, email]).filter((word) => word && blind.includes(word)),
+  ).toEqual([])
+  expect(accepted(await upload(blind, { startsOn: "2029-01-12" })).people).toBe(people.length)
+})
+
+test("a stranger gets no file, and ids in a file give them nobody's data", async () => {
+  const stranger = await makeUser("stranger", "ORGANISER")
+  expect(await exportEvent(stranger, eventId, { personalData: true, packed: false }, NOW)).toBeNull()
+  const made = accepted(await upload(text, {}, stranger))
+  expect(
+    await db().participation.count({
+      where: { eventId: made.eventId, person: { participations: { some: { eventId } } } },
+    }),
+  ).toBe(0)
+})
+
+test("a new table or column goes into the file, or into the list of those left out", async () => {
+  const columns = await db().$queryRaw<{ table: FileTable; column: string }[]>`
+    SELECT table_name::text AS "table", column_name::text AS "column" FROM information_schema.columns WHERE table_schema = 'public'`
+  const left = columns.flatMap(({ table, column }) => {
+    if (!FILE_TABLES.includes(table)) return table
+    return fileColumns(table).some(({ name }) => name === column) ? [] : `${table}.${column}`
+  })
+  await expect(`${[...new Set(left)].sort().join("\n")}\n`).toMatchFileSnapshot("left-out.txt")
+})

@@ -1,0 +1,162 @@
+import { expect, test } from "vitest"
+import { readinessIn } from "@/lib/checks/queries/readiness"
+import { findingStream } from "@/lib/checks/queries/stream"
+import { closeGate } from "@/lib/checks/store/gates"
+import { mendFinding } from "@/lib/checks/store/mend"
+import { type EventAccess, eventFor } from "@/lib/events/queries/access"
+import { WORK_AREAS } from "@/lib/findings/schema/areas"
+import { turnStep } from "@/lib/history/store/turn"
+import { moveMeetingAsk } from "@/lib/meetings/schema"
+import { moveMeeting } from "@/lib/meetings/store/move"
+import { db } from "@/lib/platform/db"
+import { areaLeadsOf, taskRecords } from "@/lib/tasks/queries/tasks"
+import { editTasksAsk, taskRecord } from "@/lib/tasks/schema"
+import { editTasks, handOverTasks, saveAreaLeads } from "@/lib/tasks/store/plan"
+import { remindOfTasks } from "@/lib/tasks/store/remind"
+import { applyTemplate, saveTemplate } from "@/lib/tasks/store/templates"
+import { finishTask } from "@/lib/tasks/store/work"
+import { wordingAsk } from "@/lib/wordings/schema"
+import { saveWording } from "@/lib/wordings/store"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted, codeOf } from "../publish/flow"
+import { smallSession } from "../publish/session"
+
+freshDatabase()
+const MORNING = new Date("2027-01-04T01:00:00Z")
+
+/** A small event with three of the staff, and the forum's tasks given to the first of them. */
+async function withTasks(tag: string) {
+  const session = await smallSession(tag)
+  const { eventId, organiser } = session
+  await db().task.deleteMany({ where: { eventId } })
+  const staff: string[] = []
+  for (const [at, name] of ["陆翔", "苏波", "郭勇"].entries()) {
+    const person = await db().person.create({ data: { name, email: `${tag}${at}@example.org` } })
+    staff.push((await db().participation.create({ data: { eventId, personId: person.id, category: "STAFF" } })).id)
+  }
+  const [ownerId = "", backupId = "", leaderId = ""] = staff
+  accepted(
+    await saveAreaLeads(organiser, {
+      eventId,
+      leads: WORK_AREAS.map((area) => ({ area, ownerId, backupId, leaderId })),
+    }),
+  )
+  const apply = () => applyTemplate(organiser, { eventId, name: "座谈会", meetingId: null })
+  accepted(await apply())
+  const tasks = () => taskRecords(eventId, db())
+  const head = async () => ((await eventFor(organiser, eventId)) as EventAccess).event
+  const undo = async () => {
+    const { id } = await db().step.findFirstOrThrow({ where: { eventId }, orderBy: { id: "desc" } })
+    return turnStep(organiser, { eventId, stepId: String(id), redo: false })
+  }
+  return { ...session, ownerId, backupId, leaderId, apply, tasks, head, undo }
+}
+
+test("a template gives every task its people and a deadline, once however often it is applied", async () => {
+  const { tasks, apply, ownerId, backupId, leaderId } = await withTasks("a")
+  const first = await tasks()
+  expect(first.length).toBeGreaterThanOrEqual(12)
+  for (const task of first) expect(task).toMatchObject({ ownerId, backupId, leaderId, dueAt: expect.any(String) })
+  await Promise.all([apply(), apply()])
+  expect(await tasks()).toEqual(first)
+})
+
+test("open tasks go to their backups in one step, which can be undone", async () => {
+  const { eventId, organiser, tasks, ownerId, backupId, undo } = await withTasks("b")
+  const taskId = (await tasks()).find(({ proof }) => proof !== "photo")?.id ?? ""
+  accepted(await finishTask(organiser, { eventId, taskId, result: "12" }, MORNING))
+  const before = await tasks()
+  const handOver = (fromId: string) => handOverTasks(organiser, { eventId, fromId, toId: null, reason: "生病" })
+  accepted(await handOver(ownerId))
+  for (const task of await tasks()) expect(task.ownerId).toBe(task.id === taskId ? ownerId : backupId)
+  expect(await areaLeadsOf(eventId)).toMatchObject(WORK_AREAS.map(() => ({ ownerId: backupId, backupId: null })))
+  expect(codeOf(await handOver(backupId))).toBe("tasks_without_backup")
+  accepted(await undo())
+  expect(taskRecord.array().parse(await tasks())).toEqual(taskRecord.array().parse(before))
+})
+
+test("deleted tasks come back with their predecessors, and another event's cannot be touched", async () => {
+  const { eventId, organiser, tasks, undo } = await withTasks("c")
+  const before = await tasks()
+  const ask = editTasksAsk.parse({ eventId, taskIds: before.slice(0, 5).map(({ id }) => id), remove: true })
+  const other = await smallSession("d")
+  expect(codeOf(await editTasks(other.organiser, { ...ask, eventId: other.eventId }))).toBe("no_such_task")
+  accepted(await editTasks(organiser, ask))
+  expect(await tasks()).toHaveLength(before.length - 5)
+  accepted(await undo())
+  expect(taskRecord.array().parse(await tasks())).toEqual(taskRecord.array().parse(before))
+})
+
+test("the owner is reminded once and not at night, the leading official two hours later", async () => {
+  const { ownerId, leaderId } = await withTasks("e")
+  const mailsAt = async (time: string) => {
+    const now = Date.parse(`2027-02-20T${time}+08:00`)
+    await Promise.all([remindOfTasks(new Date(now)), remindOfTasks(new Date(now + 1))])
+    return Promise.all(
+      [ownerId, leaderId].map((id) => db().outboxMessage.count({ where: { dedupeKey: { startsWith: `task:${id}` } } })),
+    )
+  }
+  expect(await mailsAt("03:00")).toEqual([0, 0])
+  expect(await mailsAt("09:00")).toEqual([1, 0])
+  expect(await mailsAt("10:00")).toEqual([1, 0])
+  expect(await mailsAt("11:01")).toEqual([1, 1])
+  expect(await mailsAt("15:00")).toEqual([1, 1])
+})
+
+test("a gate with red findings takes a reason, and opens again for a new one until that is mended", async () => {
+  const { eventId, organiser, head } = await withTasks("f")
+  const event = await head()
+  const gate = async () => (await readinessIn(event)).gates[0]
+  const meetingId = (await gate())?.row.id ?? ""
+  const write = async (text: string) =>
+    accepted(
+      await saveWording(organiser, wordingAsk.parse({ eventId, meetingId, wordingId: null, kind: "speech", text })),
+    )
+  const close = (seen = "", reason = "") =>
+    closeGate(organiser, { eventId, meetingId, gate: "eve", seen, reason }, MORNING)
+  const earlier = await gate()
+  await write("1月13日（星期四）")
+  expect(codeOf(await close(earlier?.seen, "已知情"))).toBe("gate_looks_different")
+  expect(codeOf(await close((await gate())?.seen))).toBe("gate_has_reds")
+  accepted(await close((await gate())?.seen, "已知情"))
+  expect((await gate())?.closed).toBeTruthy()
+  await write("1月13日（星期五）")
+  expect((await gate())?.closed).toBeFalsy()
+  const { findings } = await findingStream(event)
+  expect(findings).toEqual((await findingStream(event, db())).findings)
+  const findingKey = findings.find(({ evidence }) => evidence?.wrong.includes("五"))?.key ?? ""
+  accepted(await mendFinding(organiser, { eventId, findingKey }))
+  expect(await db().wording.count({ where: { eventId, text: "1月13日（星期三）" } })).toBe(1)
+  expect((await gate())?.closed).toBeTruthy()
+  expect(codeOf(await mendFinding(organiser, { eventId, findingKey }))).toBe("no_such_finding")
+})
+
+test("deadlines follow their meeting, in working days or in minutes; a meeting without a time is named", async () => {
+  const { eventId, organiser, tasks } = await withTasks("g")
+  const {
+    id: meetingId,
+    roomId,
+    revision,
+  } = await db().meeting.findFirstOrThrow({ where: { eventId, kind: "PLENARY" } })
+  await db().meeting.create({ data: { eventId, kind: "PLENARY", title: "待定的会议" } })
+  const file = new File(
+    ["编号,适用,板块,任务,期限\n1,全体会议,会场,取钥匙,会前1个工作日\n2,全体会议,会场,开门,会前2小时"],
+    "例会.csv",
+  )
+  accepted(await saveTemplate(organiser, { eventId, name: "例会", file }))
+  expect(
+    JSON.stringify(accepted(await applyTemplate(organiser, { eventId, name: "例会", meetingId: null })).notes),
+  ).toContain("待定的会议")
+  const monday = Date.parse("2027-01-18T10:00+08:00") / 60_000
+  accepted(
+    await moveMeeting(
+      organiser,
+      moveMeetingAsk.parse({ eventId, meetingId, roomId, revision, from: monday, to: monday + 60 }),
+    ),
+  )
+  const due = (await tasks()).filter((task) => task.meetingId === meetingId).map(({ title, dueAt }) => [title, dueAt])
+  expect(Object.fromEntries(due)).toMatchObject({
+    取钥匙: "2027-01-15T09:30:00.000Z",
+    开门: "2027-01-18T00:00:00.000Z",
+  })
+})
