@@ -2,11 +2,12 @@ import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/fin
 import { type Chosen, defineChecks, severityOf } from "@/lib/findings/rules/find"
 import type { Check, Found } from "@/lib/findings/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { byGravity, isShown, type SeverityChoice } from "@/lib/kernel/severity"
 import { midnightOf, type Zone } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/meetings/checks"
-import { beginningWithin } from "@/lib/meetings/rules/upcoming"
+import { beginningWithin, scheduledOf } from "@/lib/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/meetings/schema/kinds"
 import type { RostrumAlarm } from "./rules/release/difference"
 import { wordValues } from "./rules/word-values"
@@ -110,6 +111,9 @@ export const stagesWithin = (days: number, { plan, event, now, stages }: StagePa
       stages.filter(({ meetingId }) => meetingId === meeting.id).map((stage) => ({ meeting, stage })),
     )
 
+/** Minutes that it takes to change the cards of a rostrum between two meetings. */
+const CARD_CHANGE = 20
+
 export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", "now", "stages"], {
   not_seated_yet: {
     severity: "blocksGate",
@@ -129,6 +133,30 @@ export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", 
           { meeting },
         ),
       ),
+  },
+  cards_to_change: {
+    severity: "warning",
+    source: "handbook 67",
+    area: "cards",
+    mendedAt: "meetings",
+    find({ plan, stages }) {
+      const rostrums = new Map(stages.map(({ meetingId, rostrum }) => [meetingId, rostrum]))
+      const onlyIn = (one: StageFacts["rostrum"], other: StageFacts["rostrum"]) =>
+        one.filter(({ id }) => other.every((person) => person.id !== id))
+      return [...groupedBy(scheduledOf(plan.meetings), ({ roomId }) => roomId).values()].flatMap((inRoom) =>
+        inRoom.flatMap((meeting, at) => {
+          const before = inRoom[at - 1]
+          const minutes = before ? meeting.from - before.to : CARD_CHANGE
+          const wanted = rostrums.get(meeting.id) ?? []
+          if (minutes < 0 || minutes >= CARD_CHANGE || wanted.length === 0) return []
+          const standing = rostrums.get(before?.id ?? "") ?? []
+          return hitForAll(
+            [...onlyIn(wanted, standing), ...onlyIn(standing, wanted)].map(({ name }) => name),
+            { meeting, values: { minutes } },
+          )
+        }),
+      )
+    },
   },
   rostrum_middle_aisle: {
     severity: "warning",

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process"
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import type { Page } from "playwright-core"
@@ -100,10 +100,63 @@ test("a wrong banner is mended from the board, and a gate is signed with a reaso
   expect(await readPaper(page, "印制检查表", "readiness")).toContain("桌牌今晚印制")
 })
 
+test("a cell turns green when its check list is done, with the photograph that it asks for", async () => {
+  const eventId = await sample.eventId()
+  const meetingId =
+    (
+      await rows<{ id: string }>(`select id from "Meeting" where "eventId" = $1 and title = '议案审查委员会会议'`, [
+        eventId,
+      ])
+    )[0]?.id ?? ""
+  const page = await signedIn("zuzhi")
+  await page.goto(`/events/${eventId}/tasks`)
+  await pressButton(page, "新建任务")
+  await sendDialog(page, {
+    title: "查看安全出口",
+    meetingId,
+    ownerId: await staffId("郭勇"),
+    area: "security",
+    proof: "photo",
+    day: "2027-01-12",
+    time: "08:00",
+  })
+  await page.goto(`/events/${eventId}/readiness?row=${meetingId}&area=security`)
+  const cell = page.locator("#details")
+  await cell.getByText("郭勇逾期未办结").waitFor()
+  await pressButton(page, "办结 · 查看安全出口")
+  const attach = (buffer: Buffer) =>
+    page.getByRole("dialog").locator("[name=file]").setInputFiles({ name: "出口.png", mimeType: "image/png", buffer })
+  await attach(Buffer.from("no picture"))
+  await page.getByRole("dialog").locator("[type=submit]").click()
+  await page.getByRole("dialog").getByRole("alert").getByText(/照片/).waitFor()
+  const picture = await page.screenshot()
+  await attach(picture)
+  await sendDialog(page)
+  await page.goto(`/events/${eventId}/readiness?row=${meetingId}&area=security`)
+  await cell.getByText("通过", { exact: true }).waitFor()
+  const [kept] = await rows<{ id: string }>(`select id from "TaskFile"`)
+  const address = `/api/events/${eventId}/task-files/${kept?.id}`
+  expect((await (await page.request.get(address)).body()).equals(picture)).toBe(true)
+  expect((await (await signedIn("mengang")).request.get(address)).status()).toBe(404)
+})
+
+/** Runs a command away from the journey's database, expects its exit code, and gives what it printed. */
+async function huiwu(code: number, ...words: string[]): Promise<string> {
+  const env = { ...process.env, DATABASE_URL: undefined }
+  const ended = await new Promise<{ code: unknown; out: string; said: string }>((done) =>
+    execFile(process.execPath, ["bin/huiwu.mjs", ...words, "--lang", "zh-CN"], { env }, (error, out, said) =>
+      done({ code: error?.code ?? 0, out, said }),
+    ),
+  )
+  expect(ended.code, ended.said).toBe(code)
+  return ended.out
+}
+
 test("the file of an event gives the same findings on an empty installation", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi")
   const folder = mkdtempSync(path.join(tmpdir(), "huiwu-file-"))
+  chmodSync(folder, 0o711)
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = path.join(folder, "event.zip")
   writeFileSync(file, await (await page.request.get(`/api/events/${eventId}/documents/event-file`)).body())
@@ -112,13 +165,18 @@ test("the file of an event gives the same findings on an empty installation", as
   onTestFinished(() => stopped.mockRestore())
   const { event } = (await eventFor(OPERATOR, eventId)) as EventAccess
   const open = (await findingStream(event).finally(closeDb)).findings.filter(({ waived }) => !waived)
-  const checked = await new Promise<{ code: unknown; out: string; said: string }>((done) =>
-    execFile(process.execPath, ["bin/huiwu.mjs", "check", file, "--json", "--lang", "zh-CN"], (error, out, said) =>
-      done({ code: error?.code ?? 0, out, said }),
-    ),
-  )
-  expect(checked.code, checked.said).toBe(1)
-  expect((JSON.parse(checked.out) as { text: string }[]).map(({ text }) => text).sort()).toEqual(
-    open.map(findingWords("zh-CN", event.zone).finding).sort(),
-  )
-})
+  const again = path.join(folder, "again.json")
+  const empty = ["--data", path.join(folder, "data")]
+  await huiwu(0, "event", "import", file, ...empty)
+  await huiwu(0, "event", "export", event.title, "-o", again, ...empty)
+  const checked = JSON.parse(await huiwu(1, "check", again, "--json")) as { text: string }[]
+  expect(checked.map(({ text }) => text).sort()).toEqual(open.map(findingWords("zh-CN", event.zone).finding).sort())
+  await huiwu(2, "check", "package.json")
+
+  await page.goto("/events")
+  await pressButton(page, "导入活动")
+  await page.getByRole("dialog").locator("[name=file]").setInputFiles(file)
+  await sendDialog(page, { startsOn: "2028-01-11", title: "下一次会议" })
+  await page.getByRole("dialog", { name: "下一次会议" }).waitFor()
+  await lookAt(page, "event-imported")
+}, 300_000)

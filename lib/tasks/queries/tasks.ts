@@ -22,8 +22,11 @@ export async function taskRecords(eventId: string, tx: Tx = db()): Promise<Store
     ${PREPARED} SELECT coalesce(json_agg(task ORDER BY "dueAt", position, priority, id), '[]')::text AS tasks FROM (
       SELECT id, "meetingId", kind, title, standard, area, stage, proof, "ownerId", "backupId", "leaderId", "afterIds", "leadDays",
         priority, position, status, result, revision, "doneBy", ${Prisma.join(["dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
-        ARRAY(SELECT "participationId" FROM "TaskHelper" WHERE "taskId" = "Task".id ORDER BY 1) AS "helperIds"
-      FROM "Task" WHERE "eventId" = ${eventId}) task`
+        coalesce(helpers.ids, '{}') AS "helperIds"
+      FROM "Task" LEFT JOIN (
+        SELECT "taskId", array_agg("participationId" ORDER BY "participationId") AS ids
+        FROM "TaskHelper" JOIN "Task" ON id = "taskId" WHERE "eventId" = ${eventId} GROUP BY 1) helpers ON "taskId" = id
+      WHERE "eventId" = ${eventId}) task`
   return JSON.parse(row?.tasks ?? "[]") as StoredTask[]
 }
 

@@ -38,6 +38,7 @@ const meeting = (id: string, title: string, kind: string, from: number): Open<Me
 export const soundTask = (id: string, more: Partial<TaskRecord> = {}): TaskRecord => ({
   ...blankTask(id),
   title: "两遍试音",
+  area: "venue",
   ownerId: "s0",
   backupId: "s1",
   status: "ACCEPTED",

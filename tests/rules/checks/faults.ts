@@ -78,6 +78,12 @@ const ofPlan: Record<string, Fault> = {
   not_seated_yet: inStage({ seated: false }),
   rostrum_unconfirmed: inStage({ rostrum: [{ id: "chair", name: "王建国", confirmedAt: NINE - 541 }] }),
   rostrum_middle_aisle: inStage({ middleAisle: true }),
+  cards_to_change(event, n) {
+    const meeting = pick(event.plan.meetings.slice(1, 6), n)
+    meeting.from = (meeting.from ?? 0) - 11 - (n % 20)
+    const stage = pick(event.stages.slice(1), n)
+    stage.rostrum = [...stage.rostrum, { ...deputy(event, n), confirmedAt: NINE - 130 }]
+  },
   cards_not_printed: ({ papers }, n) => papers.withCards.splice(n % 6, 1),
   handouts_outdated: ({ papers }, n) => Object.assign(papers, { slips: n % 9, schedule: n % 3 === 0 }),
 }

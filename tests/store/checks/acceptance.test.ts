@@ -1,4 +1,4 @@
-import { beforeAll, expect, test, vi } from "vitest"
+import { beforeEach, expect, test, vi } from "vitest"
 import { findingStream } from "@/lib/checks/queries/stream"
 import { CHECKS, type EventSnapshot } from "@/lib/checks/rules/registry"
 import { OPERATOR } from "@/lib/cli/account"
@@ -8,17 +8,20 @@ import { findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { confirmRostrum } from "@/lib/seating/store/confirm-rostrum"
 import { cleanEvent } from "@/tests/rules/checks/clean-event"
 import { freshDatabase } from "@/tests/support/database"
 import { foreignFile, testWith } from "@/tests/support/foreign-data"
 import { largeEvent } from "@/tests/support/large-event"
 import { sampleAboutToBePublished } from "@/tests/support/sample-event"
 import { makeUser } from "@/tests/support/users"
+import { accepted } from "../publish/flow"
 
 // What all checks say about whole events. A changed rule shows as a difference: read it, then accept it with -u.
 
 freshDatabase()
-beforeAll(() => {
+beforeEach(() => {
   const stopped = vi.spyOn(clock, "now").mockReturnValue(new Date("2027-01-11T06:00:00Z"))
   return () => stopped.mockRestore()
 })
@@ -32,11 +35,26 @@ const kindOf = ({ code, severity }: Finding) => `${code} ${severity}`
 const findingsIn = async (eventId: string) =>
   (await findingStream(((await eventFor(OPERATOR, eventId)) as EventAccess).event)).findings
 
-test("the sample on its eve", async () => {
-  const findings = await findingsIn((await sampleAboutToBePublished()).eventId)
+test("the sample on its eve, and its rostrum on the morning of the opening", async () => {
+  const { eventId, organiser } = await sampleAboutToBePublished()
+  const findings = await findingsIn(eventId)
   await expect(report(findings.map((one) => `${kindOf(one)} ${one.about ?? "—"}`))).toMatchFileSnapshot(
     "said/sample.txt",
   )
+
+  const eve = clock.now()
+  vi.mocked(clock.now).mockReturnValue(new Date("2027-01-13T07:00+08:00"))
+  const unconfirmed = async () =>
+    (await findingsIn(eventId))
+      .filter(({ code }) => code === "rostrum_unconfirmed")
+      .flatMap(({ meetingIds }) => meetingIds)
+  const [meetingId = ""] = await unconfirmed()
+  const seated = await db().participation.findMany({ where: { seats: { some: { plan: { meetingId } } } } })
+  const ask = { eventId, meetingId, participationIds: seated.map(({ id }) => id) }
+  accepted(await confirmRostrum(organiser, ask, eve))
+  expect(await unconfirmed()).toEqual([meetingId])
+  accepted(await confirmRostrum(organiser, ask, clock.now()))
+  expect(await unconfirmed()).toEqual([])
 }, 120_000)
 
 test("a generated congress", async () => {
@@ -53,7 +71,7 @@ testWith(["schedules/fosdem-2024.xml"], "FOSDEM 2024", async () => {
   const { plan } = programmePlan("fosdem.xml", foreignFile("schedules/fosdem-2024.xml"), {
     rooms: null,
     roster: null,
-    zone: null,
+    zone: "Europe/Brussels",
     kindNames: {},
   })
   const clean = cleanEvent()

@@ -1,10 +1,14 @@
 import { beforeAll, expect, test } from "vitest"
+import { findingStream } from "@/lib/checks/queries/stream"
+import { waiveFinding } from "@/lib/checks/store/waive"
 import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
 import type { FileTable } from "@/lib/event-file/schema/tables"
 import { FILE_TABLES, fileColumns } from "@/lib/event-file/schema/tables"
 import { exportEvent } from "@/lib/event-file/store/export"
 import { uploadEvent } from "@/lib/event-file/store/import"
+import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
+import { waiveAsk } from "@/lib/occupancy/schema/waiver"
 import { db } from "@/lib/platform/db"
 import { applyTemplate } from "@/lib/tasks/store/templates"
 import { freshDatabase } from "@/tests/support/database"
@@ -103,4 +107,16 @@ test("a new table or column goes into the file, or into the list of those left o
     return fileColumns(table).some(({ name }) => name === column) ? [] : `${table}.${column}`
   })
   await expect(`${[...new Set(left)].sort().join("\n")}\n`).toMatchFileSnapshot("left-out.txt")
+})
+
+test("a waiver holds for the same finding in the copy", async () => {
+  const findingIn = async (id: string) =>
+    (await findingStream(((await eventFor(organiser, id)) as EventAccess).event)).findings.find(
+      ({ code }) => code === "without_chair",
+    )
+  const findingKey = (await findingIn(eventId))?.key
+  accepted(await waiveFinding(organiser, waiveAsk.parse({ eventId, findingKey, reason: "会上推定主持人" }), NOW))
+  const copy = await findingIn(accepted(await upload(await exported(true))).eventId)
+  expect(copy?.key).not.toBe(findingKey)
+  expect(copy?.waived).toMatchObject({ reason: "会上推定主持人" })
 })
