@@ -93,7 +93,7 @@ test("a clerk with the tasks edits tasks, and sees the rest only", async () => {
   await dialog.getByLabel("任务", { exact: true }).fill("准备签到台的笔")
   await axe(page)
   await dialog.getByRole("button", { name: "保存" }).click()
-  const row = page.getByRole("listitem").filter({ hasText: "准备签到台的笔" })
+  const row = page.getByRole("listitem").filter({ hasText: "准备签到台的笔", has: page.getByRole("combobox") })
   await row.waitFor()
   await row.getByRole("combobox").selectOption({ label: (await row.getByRole("option").nth(1).textContent()) ?? "" })
   await row.getByRole("button", { name: "办结" }).click()
