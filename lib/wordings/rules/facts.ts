@@ -22,7 +22,7 @@ const DATE = new RegExp(`(?:(?<year>\\d{4})年)?(?<month>${NUMERAL})月(?<date>$
 const CLOCK =
   /(?<!\d)(?<half>上午|下午|晚上|中午)?(?<hour>\d{1,2})(?:[:：](?<digits>\d\d)|[时点](?:(?<minute>\d{1,2})分?|(?<thirty>半))?)/u
 /** A sentence that speaks of another time than the meeting's own. */
-const OTHER_TIME = /明天|明日|后天|昨天|下次|上次|会后|随后|接着|紧接|将|已|原定|经.{0,16}通过|根据|按照/u
+const OTHER_TIME = /明天|明日|后天|昨天|下次|上次|会后|随后|接着|紧接|将|已|原定|经[^经]{0,16}通过|根据|按照/u
 
 const sentencesOf = (text: string) =>
   [...text.matchAll(/[^。；！\n]+/gu)].map(({ 0: words, index }) => ({ words, at: index }))
@@ -87,7 +87,9 @@ function announcements({ text, kind, meeting, plan }: TextGround) {
       meeting && !words.includes(titleOf(meeting)) && plan.meetings.some((one) => words.includes(titleOf(one)))
     const said =
       found &&
-      words.slice(found.index).replace(/[^，]{0,60}(?:报到|入场|回执|截止)[^，]*/gu, (part) => " ".repeat(part.length))
+      words
+        .slice(found.index)
+        .replace(/[^，]+/gu, (part) => (/报到|入场|回执|截止/u.test(part) ? " ".repeat(part.length) : part))
     return found && said && !aboutOther() ? { words: said, at: at + found.index } : []
   })
 }
