@@ -10,6 +10,7 @@ import type { PlanPart } from "@/lib/meetings/checks"
 import { beginningWithin, scheduledOf } from "@/lib/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/meetings/schema/kinds"
 import type { RostrumAlarm } from "./rules/release/difference"
+import type { BanquetFaults } from "./rules/tables/faults"
 import { wordValues } from "./rules/word-values"
 import type { SeatingFinding } from "./schema"
 
@@ -93,6 +94,9 @@ export type StageFacts = {
   readonly meetingId: string
   readonly seated: boolean
   readonly middleAisle: boolean
+  /** How many more people come to a group photograph than its rows hold. */
+  readonly photoShort?: number
+  readonly banquet?: BanquetFaults
   readonly rostrum: readonly { readonly id: string; readonly name: string; readonly confirmedAt: number | null }[]
 }
 export type StagePart = PlanPart & EventPart & NowPart & { readonly stages: readonly StageFacts[] }
@@ -110,6 +114,11 @@ export const stagesWithin = (days: number, { plan, event, now, stages }: StagePa
     .flatMap((meeting) =>
       stages.filter(({ meetingId }) => meetingId === meeting.id).map((stage) => ({ meeting, stage })),
     )
+
+const allStages = ({ plan, stages }: StagePart) =>
+  stages.flatMap((stage) =>
+    scheduledOf(plan.meetings).flatMap((meeting) => (meeting.id === stage.meetingId ? { meeting, stage } : [])),
+  )
 
 /** Minutes that it takes to change the cards of a rostrum between two meetings. */
 const CARD_CHANGE = 20
@@ -157,6 +166,29 @@ export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", 
         }),
       )
     },
+  },
+  photo_too_small: {
+    severity: "blocksGate",
+    source: "handbook 65",
+    mendedAt: "seating",
+    find: (part) =>
+      allStages(part).flatMap(({ meeting, stage: { photoShort: count } }) =>
+        count ? { meeting, values: { count } } : [],
+      ),
+  },
+  halal_not_apart: {
+    severity: "blocksGate",
+    source: "handbook 66",
+    mendedAt: "seating",
+    find: (part) =>
+      allStages(part).flatMap(({ meeting, stage }) => hitForAll(stage.banquet?.mixedTables ?? [], { meeting })),
+  },
+  main_table_order: {
+    severity: "blocksGate",
+    source: "handbook 66",
+    mendedAt: "seating",
+    find: (part) =>
+      allStages(part).flatMap(({ meeting, stage }) => hitForAll(stage.banquet?.misplaced ?? [], { meeting })),
   },
   rostrum_middle_aisle: {
     severity: "warning",

@@ -21,7 +21,7 @@ import { seatingStates } from "@/lib/seating/queries/overview"
 import { rostrumAlarms } from "@/lib/seating/queries/release"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import { stageFactsOf } from "@/lib/seating/queries/stages"
-import { taskRecords } from "@/lib/tasks/queries/tasks"
+import { taskRecords, taskRecordsAgain } from "@/lib/tasks/queries/tasks"
 import type { TaskKind } from "@/lib/tasks/schema"
 import { checkedTextsOf } from "@/lib/wordings/queries"
 import { CHECKS, type EventSnapshot } from "../rules/registry"
@@ -123,11 +123,15 @@ const LIGHT = new Set(["task", "wording", "finding", "gate"])
 
 /** Reads and checks only the tasks or the texts again, when nothing else was written after the audit entry `since`. Otherwise null. */
 async function findAgain(event: EventHead, before: Promise<Found>, since: bigint): Promise<Found | null> {
-  const written = await db().auditEntry.groupBy({ by: ["action"], where: { eventId: event.id, id: { gt: since } } })
+  const written = await db().auditEntry.groupBy({
+    by: ["action", "subjectId"],
+    where: { eventId: event.id, id: { gt: since } },
+  })
   const nouns = written.map(({ action }) => action.split(".")[0] ?? "")
   if (nouns.length === 0 || !nouns.every((noun) => LIGHT.has(noun))) return null
   const { snapshot: old, memory } = await before
-  const work = nouns.includes("task") ? await taskRecords(event.id) : old.work
+  const changed = new Set(written.map(({ subjectId }) => subjectId))
+  const work = nouns.includes("task") ? await taskRecordsAgain(event.id, old.work, changed) : old.work
   const texts = nouns.includes("wording") ? await checkedTextsOf(event.id, db()) : old.texts
   const snapshot = { ...old, work, tasks: work, texts, now: toMinutes(clock.now()) }
   return { snapshot, memory, findings: await findingsOf(event, snapshot, undefined, memory) }

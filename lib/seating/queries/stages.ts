@@ -1,6 +1,9 @@
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
+import { isRoundHall } from "@/lib/venues/rules/round-hall"
 import type { StageFacts } from "../checks"
+import { banquetFaults } from "../rules/tables/faults"
+import { tableRings } from "../rules/tables/ring"
 import type { SeatingSituation } from "./situation"
 
 /** The stages of an event's meetings, from their seating. Callers check permissions. */
@@ -11,7 +14,19 @@ export async function stageFactsOf(situations: readonly SeatingSituation[], tx: 
   const confirmed = new Map(
     rows.map(({ meetingId, participationId, at }) => [`${meetingId} ${participationId}`, toMinutes(at)]),
   )
-  return situations.map(({ meeting, hall, plan, participants }) => {
+  const guests = situations.flatMap(({ hall, plan, attendIds }) =>
+    plan && hall && isRoundHall(hall.geometry) ? attendIds : [],
+  )
+  const eating =
+    guests.length > 0
+      ? await tx.participation.findMany({
+          where: { id: { in: [...new Set(guests)] }, diet: "halal" },
+          select: { id: true },
+        })
+      : []
+  const halal = new Set(eating.map(({ id }) => id))
+  return situations.map(({ meeting, hall, plan, participants, attendIds }) => {
+    const isPhoto = hall?.description.sections.some(({ layout }) => layout?.kind === "photo")
     const onStage = new Set(
       plan?.seats.flatMap(({ seatId, participationId }) => (seatId.startsWith("stage/") ? participationId : [])),
     )
@@ -22,6 +37,14 @@ export async function stageFactsOf(situations: readonly SeatingSituation[], tx: 
     return {
       meetingId: meeting.id,
       seated: (plan?.seats.length ?? 0) > 0,
+      photoShort:
+        hall && isPhoto
+          ? Math.max(0, attendIds.length - hall.geometry.seats.filter(({ blocked }) => !blocked).length)
+          : 0,
+      banquet:
+        plan && hall && isRoundHall(hall.geometry)
+          ? banquetFaults(tableRings(hall.geometry), plan, participants, halal)
+          : undefined,
       middleAisle: (hall?.description.stage?.rows[0]?.blocks.length ?? 1) % 2 === 0,
       rostrum: people.map(({ id, name }) => ({ id, name, confirmedAt: confirmed.get(`${meeting.id} ${id}`) ?? null })),
     }

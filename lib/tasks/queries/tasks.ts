@@ -17,7 +17,8 @@ const iso = (column: string) =>
 type StoredTask = TaskRecord & { revision: number; doneBy: string }
 
 /** All tasks of an event, soonest first. Read as one JSON value, because every page's checks need them. Callers check permissions. */
-export async function taskRecords(eventId: string, tx: Tx = db()): Promise<StoredTask[]> {
+export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonly string[]): Promise<StoredTask[]> {
+  const wanted = Prisma.sql`"eventId" = ${eventId} ${only ? Prisma.sql`AND id = ANY(${only})` : Prisma.empty}`
   const [row] = await tx.$queryRaw<{ tasks: string }[]>`
     ${PREPARED} SELECT coalesce(json_agg(task ORDER BY "dueAt", position, priority, id), '[]')::text AS tasks FROM (
       SELECT id, "meetingId", kind, title, standard, area, stage, proof, "ownerId", "backupId", "leaderId", "afterIds", "leadDays",
@@ -25,9 +26,22 @@ export async function taskRecords(eventId: string, tx: Tx = db()): Promise<Store
         coalesce(helpers.ids, '{}') AS "helperIds"
       FROM "Task" LEFT JOIN (
         SELECT "taskId", array_agg("participationId" ORDER BY "participationId") AS ids
-        FROM "TaskHelper" JOIN "Task" ON id = "taskId" WHERE "eventId" = ${eventId} GROUP BY 1) helpers ON "taskId" = id
-      WHERE "eventId" = ${eventId}) task`
+        FROM "TaskHelper" JOIN "Task" ON id = "taskId" WHERE ${wanted} GROUP BY 1) helpers ON "taskId" = id
+      WHERE ${wanted}) task`
   return JSON.parse(row?.tasks ?? "[]") as StoredTask[]
+}
+
+/** `taskRecords` from an earlier result, of which only the tasks `changed` are read again. Callers check permissions. */
+export async function taskRecordsAgain(
+  eventId: string,
+  before: readonly TaskRecord[],
+  changed: ReadonlySet<string>,
+): Promise<TaskRecord[]> {
+  const all = [...before.filter(({ id }) => !changed.has(id)), ...(await taskRecords(eventId, db(), [...changed]))]
+  const due = ({ dueAt }: TaskRecord): number => (dueAt ? Date.parse(dueAt) : Number.MAX_SAFE_INTEGER)
+  return all.sort(
+    (a, b) => due(a) - due(b) || a.position - b.position || a.priority - b.priority || (a.id < b.id ? -1 : 1),
+  )
 }
 
 /** Who answers for which area. Callers check permissions. */

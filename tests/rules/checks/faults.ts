@@ -77,6 +77,9 @@ const ofPlan: Record<string, Fault> = {
   },
   not_seated_yet: inStage({ seated: false }),
   rostrum_unconfirmed: inStage({ rostrum: [{ id: "chair", name: "王建国", confirmedAt: NINE - 541 }] }),
+  photo_too_small: (event, n) => inStage({ photoShort: 1 + n })(event, n),
+  halal_not_apart: inStage({ banquet: { mixedTables: ["3"], misplaced: [] } }),
+  main_table_order: inStage({ banquet: { mixedTables: [], misplaced: ["王建国"] } }),
   rostrum_middle_aisle: inStage({ middleAisle: true }),
   cards_to_change(event, n) {
     const meeting = pick(event.plan.meetings.slice(1, 6), n)

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { movesBetween } from "@/lib/seating/rules/moves"
 import { compileTables } from "@/lib/seating/rules/tables/compile"
+import { banquetFaults } from "@/lib/seating/rules/tables/faults"
 import { tableFindings } from "@/lib/seating/rules/tables/findings"
 import { layTables } from "@/lib/seating/rules/tables/lay"
 import { placesAround } from "@/lib/seating/rules/tables/places-around"
@@ -13,6 +14,7 @@ import { tableWishes } from "@/lib/seating/rules/tables/wishes"
 import type { SeatingSeat } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
 import type { TableFinding, TableWish } from "@/lib/seating/schema/table"
+import { tableSettings } from "@/lib/seating/schema/table"
 import { banquetAsk, banquetHall, company, guest } from "../../support/tables/banquet-hall"
 
 /** Clockwise from the host: the seat before is at his right, the seat after at his left. */
@@ -346,4 +348,34 @@ test("requirements of the plan that speak of tables, whatever way the place is n
     ["d", "only", [main, second, third]],
     ["e", "together", []],
   ])
+})
+
+test("a seated banquet: halal guests among others, and guests out of their place at the main table", () => {
+  const rings = tableRings(banquetHall([8, 8, 8])).map((ring, at) => ({
+    ...ring,
+    table: { ...ring.table, main: at === 0 },
+  }))
+  const tables = tableSettings.parse({ host: "host", guests: ["first", "second"] })
+  const people = ["host", "first", "second"].map((id) => ({ id, name: id }))
+  const sit = (participationId: string, table: number, fromHost: number, locked = false) => ({
+    participationId,
+    locked,
+    seatId: rings[table]?.seats[(rings[table].host + fromHost) % 8]?.id ?? "",
+  })
+  const faults = (...seats: ReturnType<typeof sit>[]) =>
+    banquetFaults(
+      rings,
+      { tables, seats: [sit("host", 0, 0), sit("halal", 1, 0), ...seats] },
+      people,
+      new Set(["halal", "first"]),
+    )
+  expect(faults(sit("first", 0, 7), sit("second", 0, 1), sit("other", 2, 0))).toEqual({
+    mixedTables: [],
+    misplaced: [],
+  })
+  expect(faults(sit("first", 0, 1), sit("second", 0, 7), sit("other", 1, 1))).toEqual({
+    mixedTables: [rings[1]?.table.label],
+    misplaced: ["first", "second"],
+  })
+  expect(faults(sit("first", 0, 3, true)).misplaced).toEqual([])
 })
