@@ -24,6 +24,8 @@ export async function register(): Promise<void> {
     repeat("outbox_purge", 3_600_000, async () => void (await purgeOutbox(clock.now())))
     const { remindOfTasks } = await import("./lib/tasks/store/remind")
     repeat("task_reminders", 300_000, async () => void (await remindOfTasks(clock.now())))
+    const { ringLateShifts } = await import("./lib/duty/store/keep")
+    repeat("late_shifts", 60_000, () => ringLateShifts(clock.now()))
     const { startFreeingRooms } = await import("./lib/platform/free-rooms-pump")
     const { freeUnusedRooms } = await import("./lib/bookings/store/free-unused")
     startFreeingRooms(freeUnusedRooms)

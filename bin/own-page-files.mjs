@@ -10,7 +10,13 @@ import { build } from "esbuild"
 import postcss from "postcss"
 
 /** Where the page's classes are used, seen from app/globals.css. */
-const SOURCES = ["./p", "../components/itinerary", "../components/ui/badge.tsx", "../components/ui/panel.tsx"]
+const SOURCES = [
+  "./p",
+  "../components/itinerary",
+  "../components/ui/badge.tsx",
+  "../components/ui/panel.tsx",
+  "../components/ui/fact-list.tsx",
+]
 const DOOR_SOURCES = ["../components/check-in", "../components/ui/{field,field-group,panel,segmented}.tsx"]
 
 async function styles(from, sources) {

@@ -1,3 +1,4 @@
+import { newNonce } from "@/components/ui/live/nonce"
 import { Observed } from "@/components/ui/live/observed"
 import { inRounds } from "@/components/ui/live/polling"
 import { advanceClock, type ClockAnchor, type ClockReading } from "@/lib/attendance/rules/device-clock"
@@ -33,10 +34,6 @@ export type DoorOutside = {
   readonly read: () => ClockReading
 }
 
-const newNonce = (): string =>
-  btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(9))))
-    .replaceAll("+", "-")
-    .replaceAll("/", "_")
 const entryOf = (deed: DoorDeed, meetingId: string, at: number, scannedAt: number): SentEntry => ({
   voids: "",
   note: "",

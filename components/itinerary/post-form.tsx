@@ -9,6 +9,11 @@ export type FormName =
   | "check-in"
   | "accept-tasks"
   | "finish-task"
+  | "ask-swap"
+  | "answer-swap"
+  | "shift-note"
+  | "take-over"
+  | "report-incident"
 
 type Props = {
   link: string

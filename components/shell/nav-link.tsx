@@ -24,7 +24,7 @@ export function NavLink({
       href={href}
       aria-current={here ? "page" : undefined}
       className={classNames(
-        "flex min-h-9 items-center gap-2 rounded-md px-2.5 text-[15px] text-ink no-underline",
+        "flex min-h-9 lg:min-h-7 items-center gap-2 rounded-md px-2.5 text-[15px] text-ink no-underline",
         here ? "bg-paper font-semibold" : "hover:bg-paper-3",
       )}
       style={{ boxShadow: here ? "inset 2px 0 0 #b3261e" : undefined }}

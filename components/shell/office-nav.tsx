@@ -67,7 +67,7 @@ export async function OfficeNav({ actor, event, marks }: { actor: UserActor; eve
         const shown = pages.filter((key) => EVENT_PAGES[key].group === group)
         if (!event || shown.length === 0) return null
         return (
-          <div key={group} className="mb-1.5 flex flex-col gap-0.5">
+          <div key={group} className="mb-0.5 flex flex-col">
             {group === "event" || group === "rest" ? null : (
               <h2 className="m-0 px-2.5 pt-1 font-normal text-[13px] text-ink-2">{t(`groups.${group}`)}</h2>
             )}

@@ -33,7 +33,11 @@ export const EVENT_PAGES = {
   publish: { group: "announce", path: "/publish", office: true },
   notices: { group: "announce", path: "/notices", office: true, area: "notices" },
   print: { group: "announce", path: "/print", office: true },
+  command: { group: "session", path: "/command", office: true },
+  runSheets: { group: "session", path: "/run-sheets" },
   attendance: { group: "session", path: "/attendance" },
+  duty: { group: "session", path: "/duty", office: true },
+  incidents: { group: "session", path: "/incidents" },
   absences: { group: "after", path: "/absences", runs: true },
   settings: { group: "rest", path: "/settings", runs: true },
 } as const satisfies Record<string, Page>

@@ -4,7 +4,8 @@ import type { ComponentProps } from "react"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { StaffChoice } from "@/lib/tasks/queries/tasks"
+import type { StaffChoice } from "@/lib/tasks/queries/staff"
+import type {} from "@/lib/tasks/queries/tasks"
 
 type Props = Omit<ComponentProps<typeof SelectField>, "onChange"> & {
   empty: string

@@ -60,7 +60,7 @@ export function TaskWords({ task }: { task: TaskDto }) {
       {task.files.map(({ id, name }) => (
         <a
           key={id}
-          href={`/api/events/${task.eventId}/task-files/${id}`}
+          href={`/api/events/${task.eventId}/files/${id}`}
           target="_blank"
           rel="noopener"
           className="mr-2 inline-block min-h-7 break-all text-[13px] text-blue underline"

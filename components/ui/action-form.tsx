@@ -107,8 +107,9 @@ export function ActionButton<I, T>({
   action,
   input,
   done,
-}: Opener & Pick<Props<I, T>, "action" | "done"> & { input: I }) {
-  const { run, busy } = useAction(action, { done })
+  onDone,
+}: Opener & Pick<Props<I, T>, "action" | "done" | "onDone"> & { input: I }) {
+  const { run, busy } = useAction(action, { done, onDone })
   return (
     <Button tone={tone} size={size} busy={busy} aria-label={about && `${label} · ${about}`} onClick={() => run(input)}>
       {label}

@@ -19,6 +19,9 @@ export type MendPage =
   | "rostrum"
   | "papers"
   | "wordings"
+  | "runSheet"
+  | "duty"
+  | "incidents"
 
 /** One check: the fixed facts about a code. */
 export type Check = {

@@ -25,3 +25,6 @@ export type Actor = UserActor | DelegateActor | SystemActor
 
 export const actorId = (actor: Actor): string =>
   actor.kind === "user" ? actor.id : actor.kind === "delegate" ? `link:${actor.participationId}` : "system"
+
+/** Who does what the clock sets off. */
+export const THE_PROGRAM: SystemActor = { kind: "system", name: "system" }

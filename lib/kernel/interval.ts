@@ -17,3 +17,14 @@ export const contains = (outer: Interval, inner: Interval): boolean => outer.fro
 /** Converts an instant to minutes since the epoch, rounded down. */
 export const toMinutes = (instant: Date): Minutes => Math.floor(instant.getTime() / 60_000)
 export const fromMinutes = (minutes: Minutes): Date => new Date(minutes * 60_000)
+
+/** The parts of `whole` that none of `covers` covers, in order. */
+export function uncovered(whole: Interval, covers: readonly Interval[]): Interval[] {
+  const gaps: Interval[] = []
+  let from = whole.from
+  for (const cover of covers.filter((one) => overlaps(one, whole)).sort((a, b) => a.from - b.from)) {
+    if (cover.from > from) gaps.push({ from, to: cover.from })
+    from = Math.max(from, cover.to)
+  }
+  return from < whole.to ? [...gaps, { from, to: whole.to }] : gaps
+}

@@ -122,3 +122,10 @@ export function daysLater(instant: Date, days: number, zone: Zone): Date {
   const later = instant.getTime() + days * 86_400_000
   return new Date(later + offsetOf(instant.getTime(), zone) - offsetOf(later, zone))
 }
+
+/** The instant of "2027-01-12T08:30", as a field of a form has it. Null when it is malformed. */
+export const instantOfField = (value: string, zone: Zone): Date | null =>
+  instantOf(value.slice(0, 10), value.slice(11), zone)
+
+/** What such a field shows for an instant. */
+export const fieldOfInstant = (instant: Date, zone: Zone): string => stampOf(instant, zone).replace(" ", "T")

@@ -221,6 +221,7 @@ export type MeetingRefusal =
   | { readonly code: "meeting_changed_meanwhile"; readonly title: string; readonly now: string }
   | {
       readonly code: "meeting_has_more"
+      readonly sheets: number
       readonly children: number
       readonly seats: number
       readonly tasks: number

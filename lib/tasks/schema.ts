@@ -12,7 +12,7 @@ export const KEY_TASK_KINDS = ["NOTICE", "MATERIALS", "NAME_CARDS"] as const sat
 export type TaskStatus = (typeof TASK_STATUSES)[number]
 
 /** An id, or none: "" from a form, or null. */
-const someId = z
+export const someId = z
   .string()
   .max(64)
   .nullable()

@@ -24,6 +24,7 @@ const BENCHES = [
   { name: "editor", processes: 1, times: 1, built: true },
   { name: "board", processes: 1, times: 1, built: true },
   { name: "pages", processes: 1, times: 1, built: true },
+  { name: "command", processes: 1, times: 1, built: true },
   { name: "readiness", processes: 1, times: 1, built: true },
   { name: "check-in", processes: 1, times: 1, built: true },
   { name: "past", processes: 1, times: 1, built: true },

@@ -15,10 +15,9 @@ import { accepted } from "@/tests/store/publish/flow"
 import { freePort } from "@/tests/support/free-port"
 import { largeEvent } from "@/tests/support/large-event"
 import type { BenchLine } from "./line"
-import { median } from "./merge"
 import { prepared } from "./prepared"
 import { startProduct } from "./server/start"
-import { warm } from "./timed"
+import { middleOf, warm } from "./timed"
 
 const NOW = new Date("2027-01-11T01:00:00Z")
 const line = (name: string, value: number, limit: number, note?: string): BenchLine => ({
@@ -28,18 +27,6 @@ const line = (name: string, value: number, limit: number, note?: string): BenchL
   limit,
   note,
 })
-
-/** The median of so many runs of `work` in milliseconds. `before` is not counted. */
-async function middleOf(times: number, work: () => unknown, before?: (run: number) => unknown): Promise<number> {
-  const all: number[] = []
-  for (let run = 0; run < times; run++) {
-    await before?.(run)
-    const from = performance.now()
-    await work()
-    all.push(performance.now() - from)
-  }
-  return median(all)
-}
 
 async function inStore(actor: UserActor) {
   const { eventId } = await largeEvent(actor)

@@ -24,3 +24,15 @@ export function warm<I, T>(prepare: () => I, work: (input: I) => T): Timed<T> {
   const middle = (of: (run: Timed<T>) => number): number => median(runs.map(of))
   return { ms: middle(({ ms }) => ms), cpu: middle(({ cpu }) => cpu), value: (runs[0] as Timed<T>).value }
 }
+
+/** The median of so many runs of `work` in milliseconds. `before` is not counted. */
+export async function middleOf(times: number, work: () => unknown, before?: (run: number) => unknown): Promise<number> {
+  const all: number[] = []
+  for (let run = 0; run < times; run++) {
+    await before?.(run)
+    const from = performance.now()
+    await work()
+    all.push(performance.now() - from)
+  }
+  return median(all)
+}

@@ -11,7 +11,7 @@ useBrowser()
 const NAMESPACES = [
   "accounts|arrangement|audit|board|bookings|changes|conflicts|constraints|delegate|documents|events|exchange|finder",
   "history|import|lateChange|meetings|names|notices|orders|overview|people|privacy|publish|refusals|releases|rotation|rules|schedule",
-  "seating|shell|tables|tasks|venues|attendance|register|votes|absences|readiness|details",
+  "seating|shell|tables|tasks|venues|attendance|register|votes|absences|readiness|details|duty|incidents|runSheet|live|command",
 ].join("|")
 /** What next-intl shows when it has no words: "people.import.title". */
 const MISSING = new RegExp(`\\b(?:${NAMESPACES})\\.(?!xlsx\\b|csv\\b)[a-z][A-Za-z_]+`)
@@ -64,6 +64,7 @@ async function officePages(): Promise<string[]> {
       "attendance/rules",
       "readiness",
       "readiness/wordings",
+      "run-sheets",
       "tasks/templates",
     ].map((path) => `${event}/${path}`),
     ...["", "?view=week", "?view=room&day=2027-01-14", "/new", "/mine", "/approvals", "/closures", "/appointments"].map(

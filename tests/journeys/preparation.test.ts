@@ -4,7 +4,6 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import type { Page } from "playwright-core"
 import { expect, onTestFinished, test, vi } from "vitest"
-import { linkTokensFor } from "@/lib/accounts/store/links"
 import { findingStream } from "@/lib/checks/queries/stream"
 import { findingWords } from "@/lib/checks/queries/words"
 import { OPERATOR } from "@/lib/cli/account"
@@ -12,8 +11,8 @@ import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import { clock } from "@/lib/platform/clock"
 import { closeDb } from "@/lib/platform/db"
-import { accepted } from "@/tests/store/publish/flow"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
+import { useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
 import { rows, sample } from "./steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "./steps/look"
@@ -22,13 +21,6 @@ import { signedIn } from "./steps/sign-in"
 const EVE = "2027-01-12T01:02:00Z"
 useBrowser(undefined, undefined, EVE)
 const HEADS = ["陆翔", "苏波", "田思旭", "郭勇", "贾蓉"]
-const staffId = async (name = "") =>
-  (
-    await rows<{ id: string }>(
-      `select p.id from "Participation" p join "Person" q on q.id = p."personId" where name = $1 and category = 'STAFF' order by p.id`,
-      [name],
-    )
-  )[0]?.id ?? ""
 
 async function applyWithOwners(page: Page, base: string): Promise<void> {
   await page.goto(`${base}/tasks/templates`)
@@ -68,16 +60,14 @@ test("tasks come from a template and from a line, are handed over, printed and a
     await page.goto(`${base}/tasks?view=${view}`)
     await lookInBoth(page, `tasks-${view}`)
   }
-  process.env.DATABASE_URL = product().databaseUrl
-  const [link] = accepted(await linkTokensFor(OPERATOR, eventId, [toId]).finally(closeDb))
-  const phone = await openPage({ viewport: PHONE })
-  await phone.goto(`${link?.path}/tasks`)
+  const { phone, path } = await phoneOf(eventId, toId)
+  await phone.goto(`${path}/tasks`)
   await lookAt(phone, "own-tasks")
   await pressButton(phone, "全部接收")
   await expect
     .poll(() => rows(`select from "Task" where "ownerId" = $1 and status = 'OPEN'`, [toId]), { timeout: 30_000 })
     .toEqual([])
-  expect(await (await phone.request.get(`${link?.path}/tasks.ics`)).text()).toContain("擦净备用桌牌")
+  expect(await (await phone.request.get(`${path}/tasks.ics`)).text()).toContain("擦净备用桌牌")
 }, 300_000)
 
 test("a wrong banner is mended from the board, and a gate is signed with a reason", async () => {
@@ -135,7 +125,7 @@ test("a cell turns green when its check list is done, with the photograph that i
   await page.goto(`/events/${eventId}/readiness?row=${meetingId}&area=security`)
   await cell.getByText("通过", { exact: true }).waitFor()
   const [kept] = await rows<{ id: string }>(`select id from "TaskFile"`)
-  const address = `/api/events/${eventId}/task-files/${kept?.id}`
+  const address = `/api/events/${eventId}/files/${kept?.id}`
   expect((await (await page.request.get(address)).body()).equals(picture)).toBe(true)
   expect((await (await signedIn("mengang")).request.get(address)).status()).toBe(404)
 })

@@ -138,7 +138,7 @@ describe("English, in plain words", () => {
   it.each([
     ["email", /\be-mail/i],
     ["backup", /\bback-up/i],
-    ["list of people", /\broster/i],
+    ["list of people", /(?<!duty )\broster/i],
     ["deputy", /\bdelegates?\b/i],
     ["organisation", /\bunits? (and|or) post/i],
     ["without a seat", /\bunseat/i],

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll } from "vitest"
+import { afterAll, afterEach, beforeAll, beforeEach } from "vitest"
 import { closeDb } from "@/lib/platform/db"
 import { makeDatabase } from "./clone"
 import type { TestDatabase } from "./clone-database"
@@ -16,12 +16,14 @@ export const asOwner = (sql: string): Promise<Record<string, unknown>[]> => {
  * A migrated, empty database for this test file: call it at the top of the file (it registers beforeAll and afterAll).
  * Sets DATABASE_URL, with the rights the program has when it serves, so that queries and stores use it; drops it afterwards.
  */
-export function freshDatabase(): void {
-  beforeAll(async () => {
+export function freshDatabase({ forEachTest = false } = {}): void {
+  const before: (work: () => Promise<void>) => void = forEachTest ? beforeEach : beforeAll
+  const after: typeof before = forEachTest ? afterEach : afterAll
+  before(async () => {
     made = await makeDatabase()
     process.env.DATABASE_URL = made.programUrl
   })
-  afterAll(async () => {
+  after(async () => {
     await closeDb()
     delete process.env.DATABASE_URL
     await made?.drop()

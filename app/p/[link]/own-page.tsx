@@ -87,6 +87,9 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       {part.category === "STAFF" ? (
         <PageLink href={`/p/${link}/tasks`}>{wordsFor(words.locale, "tasks")("mine.tasks")}</PageLink>
       ) : null}
+      {part.category === "STAFF" || delegate.keepsDuty ? (
+        <PageLink href={`/p/${link}/day`}>{t("onTheDay")}</PageLink>
+      ) : null}
       {version === null ? <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState> : null}
       {version && days.length === 0 ? <EmptyState title={t("nothing")}>{t("nothingBody")}</EmptyState> : null}
       {days.length > 0 && !current ? <EmptyState title={t("over")} /> : null}

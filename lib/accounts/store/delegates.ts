@@ -8,6 +8,7 @@ export type LinkedDelegate = DelegateActor & {
   readonly linkId: string
   readonly seenVersion: number
   readonly language: Locale
+  readonly keepsDuty?: boolean
 }
 
 type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
@@ -29,7 +30,8 @@ export async function delegateByToken(token: string, { polled = false } = {}): P
     ${PREPARED} SELECT link.id AS "linkId", link."participationId", link."seenVersion", link.language, link."lastOpenedAt",
       place."eventId", person.name, EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
-        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews"
+        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
+      EXISTS (SELECT FROM "DutyShift" WHERE "holderId" = place.id) AS "keepsDuty"
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId"
     JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ${linkTokenHash(token)} AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL`

@@ -2,9 +2,11 @@ import { mandatesOf } from "@/lib/attendance/queries/roll"
 import type { PaperFacts } from "@/lib/documents/checks"
 import { stalePrints } from "@/lib/documents/queries/stale-prints"
 import { staleWhole } from "@/lib/documents/queries/stale-whole"
+import { dutyFactsOf } from "@/lib/duty/queries"
 import type { EventHead } from "@/lib/events/schema"
 import { type Chosen, type FindMemory, findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
+import { troubleOf } from "@/lib/incidents/queries"
 import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
 import { isSame } from "@/lib/kernel/same"
@@ -17,6 +19,7 @@ import { listFactsOf } from "@/lib/people/queries/list-facts"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
+import { runSheetsOf } from "@/lib/run-sheet/queries/sheets"
 import { seatingStates } from "@/lib/seating/queries/overview"
 import { rostrumAlarms } from "@/lib/seating/queries/release"
 import { situationsIn } from "@/lib/seating/queries/situation"
@@ -96,7 +99,10 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
     mandatesOf(eventId, client),
     client.register.findMany({ where: { eventId, endedAt: null }, select: { meetingId: true } }),
   ])
-  const [list, stages] = await Promise.all([
+  const [sheets, duty, trouble, list, stages] = await Promise.all([
+    runSheetsOf(eventId, client),
+    dutyFactsOf(event, client),
+    troubleOf(eventId, client),
     listFactsOf(eventId, draft.plan.participants, client),
     stageFactsOf(situations, client),
   ])
@@ -112,6 +118,9 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
     list,
     stages,
     day,
+    sheets,
+    duty,
+    trouble,
     now: toMinutes(clock.now()),
   }
   const memory: FindMemory = new Map()
@@ -119,9 +128,9 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
 }
 
 /** Nouns of the audit log whose changes leave the plan, the people and the seats as they are. */
-const LIGHT = new Set(["task", "wording", "finding", "gate"])
+const LIGHT = new Set(["task", "wording", "finding", "gate", "script", "duty", "incident", "contingency"])
 
-/** Reads and checks only the tasks or the texts again, when nothing else was written after the audit entry `since`. Otherwise null. */
+/** Reads and checks only the parts of these nouns again, when nothing else was written after the audit entry `since`. Otherwise null. */
 async function findAgain(event: EventHead, before: Promise<Found>, since: bigint): Promise<Found | null> {
   const written = await db().auditEntry.groupBy({
     by: ["action", "subjectId"],
@@ -133,7 +142,10 @@ async function findAgain(event: EventHead, before: Promise<Found>, since: bigint
   const changed = new Set(written.map(({ subjectId }) => subjectId))
   const work = nouns.includes("task") ? await taskRecordsAgain(event.id, old.work, changed) : old.work
   const texts = nouns.includes("wording") ? await checkedTextsOf(event.id, db()) : old.texts
-  const snapshot = { ...old, work, tasks: work, texts, now: toMinutes(clock.now()) }
+  const sheets = nouns.includes("script") ? await runSheetsOf(event.id) : old.sheets
+  const duty = nouns.includes("duty") ? await dutyFactsOf(event) : old.duty
+  const trouble = nouns.includes("incident") || nouns.includes("contingency") ? await troubleOf(event.id) : old.trouble
+  const snapshot = { ...old, sheets, duty, trouble, work, tasks: work, texts, now: toMinutes(clock.now()) }
   return { snapshot, memory, findings: await findingsOf(event, snapshot, undefined, memory) }
 }
 

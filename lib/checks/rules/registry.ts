@@ -1,11 +1,14 @@
 import { attendanceChecks } from "@/lib/attendance/checks"
 import { paperChecks, printChecks } from "@/lib/documents/checks"
+import { dutyChecks } from "@/lib/duty/checks"
 import type { CheckSet } from "@/lib/findings/schema"
+import { incidentChecks } from "@/lib/incidents/checks"
 import { meetingChecks } from "@/lib/meetings/checks"
 import { noticeChecks } from "@/lib/notices/checks"
 import { conflictChecks } from "@/lib/occupancy/checks"
 import { peopleChecks } from "@/lib/people/checks"
 import { presenceChecks } from "@/lib/presence/checks"
+import { runSheetChecks } from "@/lib/run-sheet/checks"
 import { seatingChecks, stageChecks } from "@/lib/seating/checks"
 import { taskChecks, workChecks } from "@/lib/tasks/checks"
 import { wordingChecks } from "@/lib/wordings/checks"
@@ -25,7 +28,10 @@ export type EventSnapshot = Part<typeof conflictChecks> &
   Part<typeof stageChecks> &
   Part<typeof workChecks> &
   Part<typeof paperChecks> &
-  Part<typeof attendanceChecks>
+  Part<typeof attendanceChecks> &
+  Part<typeof runSheetChecks> &
+  Part<typeof dutyChecks> &
+  Part<typeof incidentChecks>
 
 /** All checks. Add the set of a noun that gets its first checks here. Further checks of a noun need no change here. */
 export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
@@ -42,4 +48,7 @@ export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
   printChecks,
   paperChecks,
   attendanceChecks,
+  runSheetChecks,
+  dutyChecks,
+  incidentChecks,
 ]

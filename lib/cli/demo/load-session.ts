@@ -3,6 +3,7 @@ import path from "node:path"
 import { createEvent } from "@/lib/events/store/create"
 import { putMember } from "@/lib/events/store/members"
 import type { Role, UserActor } from "@/lib/kernel/actor"
+import { setAgenda } from "@/lib/meetings/store/agenda"
 import { importScheduleFile } from "@/lib/meetings/store/import"
 import { importRosterFile } from "@/lib/people/store/import"
 import { db } from "@/lib/platform/db"
@@ -57,6 +58,7 @@ export async function loadSession(users: ReadonlyMap<Role, UserActor>): Promise<
   must("roster", await importRosterFile(organiser, eventId, sample("roster.xlsx"), "roster.xlsx"))
   must("schedule", await importScheduleFile(organiser, eventId, sample("schedule.xlsx"), "schedule.xlsx"))
   await repairSchedule(organiser, eventId)
+  await writeOpeningAgenda(organiser, eventId)
   await seatMeetings(organiser, eventId)
   await shareOutTasks(organiser, eventId)
   await publishFirstVersion(organiser, checker, eventId)
@@ -64,4 +66,14 @@ export async function loadSession(users: ReadonlyMap<Role, UserActor>): Promise<
   // Whoever tries the sample takes back what they have done, not how it was made.
   await db().step.deleteMany({ where: { eventId } })
   return { id: eventId }
+}
+
+async function writeOpeningAgenda(organiser: UserActor, eventId: string): Promise<void> {
+  const { id: meetingId, revision } = await db().meeting.findFirstOrThrow({ where: { eventId, code: "4" } })
+  const items = [
+    { title: "听取政府工作报告", minutes: 80, speaker: "县长" },
+    { title: "审查计划草案和预算草案", minutes: 20, speaker: "" },
+    { title: "表决大会选举办法", minutes: 12, speaker: "" },
+  ]
+  must("agenda", await setAgenda(organiser, { eventId, meetingId, revision, items }))
 }

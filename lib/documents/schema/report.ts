@@ -23,7 +23,15 @@ export type ReportMap = {
 export type ReportBlock =
   /** `aloud`: large, to be read out. `page`: a heading on a new page. */
   | { readonly kind: "heading" | "text" | "aloud" | "page"; readonly text: string }
-  | { readonly kind: "facts"; readonly rows: readonly (readonly [label: string, value: string])[] }
+  /** A step of a host script, in large type and on one page where it fits. */
+  | { readonly kind: "script"; readonly title: string; readonly text: string }
+  | ({ readonly kind: "certificate" } & Readonly<Record<"title" | "name" | "text" | "foot", string>>)
+  /** `whole`: kept on one page where it fits. */
+  | {
+      readonly kind: "facts"
+      readonly whole?: boolean
+      readonly rows: readonly (readonly [label: string, value: string])[]
+    }
   | { readonly kind: "signatures"; readonly labels: readonly string[] }
   /** Cards to cut apart; `qr` is SVG. */
   | {

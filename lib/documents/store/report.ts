@@ -21,13 +21,15 @@ type Given = {
   readonly people: readonly string[]
   /** The published version it rests on. */
   readonly version?: number
+  /** Called when the file is there, before its audit row renews the findings. */
+  readonly onceMade?: () => Promise<unknown>
 }
 
 /** Makes the file of a report and records who took it. Refuses `no_files`; callers check who may see its contents. */
 export async function handOutReport(
   actor: UserActor,
   event: Pick<EventHead, "id" | "zone">,
-  { report, format = "pdf", people, version }: Given,
+  { report, format = "pdf", people, version, onceMade }: Given,
   { now, locale }: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
@@ -49,6 +51,7 @@ export async function handOutReport(
     format === "xlsx"
       ? await aside("writeWorkbook", sheets, { title, author: actor.name })
       : await aside("renderPdf", "report", { ...report, head }, { tags: false })
+  await onceMade?.()
   const subject = { kind: "document", id: event.id, title }
   await recordHandOut(actor, {
     eventId: event.id,

@@ -52,6 +52,25 @@
   ))
 })
 
+#let on-one-page(body) = layout(room => block(breakable: measure(body, width: room.width).height > 0.6 * room.height, body))
+
+// Directions in brackets at the start of a line are not read out.
+#let spoken(part) = block(above: 26pt, on-one-page({
+  block(sticky: true, below: 14pt, text(size: 12pt, fill: soft, part.title))
+  set text(font: serif, size: 22pt, lang: "zh", region: "CN")
+  show regex("^（[^）]+）"): set text(font: sans, size: 14pt, fill: soft)
+  set par(leading: 0.9em, spacing: 0.9em)
+  for line in part.text.split("\n") { par(line) }
+}))
+
+#let certificate(part) = page(flipped: true, footer: none, margin: (x: 38mm, y: 30mm), {
+  set text(font: serif, size: 24pt, lang: "zh", region: "CN")
+  align(center, text(size: 48pt, weight: "bold", fill: seal, tracking: 12pt, part.title))
+  par(text(weight: "bold", part.name))
+  par(leading: 1em, h(2em) + part.text)
+  place(bottom + right, par(leading: 1em, text(size: 16pt, part.foot)))
+})
+
 #let draw(data) = {
   let size = data.at("size", default: "a4")
   show: sheet.with(data.head, paper: size, flipped: data.at("landscape", default: false), margin: (x: if size == "a5" { 10mm } else { 18mm }, top: 16mm, bottom: 18mm))
@@ -65,12 +84,15 @@
     if part.kind == "text" { block(par(leading: 0.8em, text(size: 11pt, part.text))) }
     if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, size: 18pt, par(leading: 0.9em, part.text))) }
     if part.kind == "facts" {
+      show: if part.at("whole", default: false) { on-one-page } else { body => body }
       grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, value))).flatten())
     }
     if part.kind == "signatures" {
       block(above: 14mm, breakable: false, grid(columns: (1fr, 1fr), column-gutter: 10mm, row-gutter: 12mm, ..part.labels.map(label => label + h(4pt) + box(width: 1fr, line(length: 100%, stroke: 0.5pt + ink)))))
     }
     if part.kind == "badges" { grid(columns: 2, ..part.badges.map(card => badge(part.event, card))) }
+    if part.kind == "script" { spoken(part) }
+    if part.kind == "certificate" { certificate(part) }
     if part.kind == "table" { rows-of(part) }
     if part.kind == "map" { hall(part) }
   }

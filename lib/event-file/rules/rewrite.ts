@@ -41,7 +41,11 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
   const days = 7 * Math.round((Date.parse(startsOn) - Date.parse(before)) / (7 * 86_400_000))
   const later = (at: string | null) => at && daysLater(new Date(at), days, zone).toISOString()
   const working = new Set(
-    [...tables.Task, ...tables.AreaLead].flatMap(({ ownerId, backupId, leaderId }) => [ownerId, backupId, leaderId]),
+    [
+      ...tables.Task,
+      ...tables.AreaLead,
+      ...tables.ContingencyPlan.map((plan) => ({ ...plan, leaderId: null })),
+    ].flatMap(({ ownerId, backupId, leaderId }) => [ownerId, backupId, leaderId]),
   )
   const gone = new Set(
     tables.Participation.flatMap(({ id, standsForId }) => (standsForId && !working.has(id) ? id : [])),
@@ -74,6 +78,9 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
     MeetingScope: staying(tables.MeetingScope),
     SeatAssignment: staying(tables.SeatAssignment),
     TaskHelper: staying(tables.TaskHelper),
+    DutyMember: staying(tables.DutyMember),
+    RunSheet: tables.RunSheet.map((sheet) => ({ ...sheet, printed: {} })),
+    ContingencyPlan: tables.ContingencyPlan.map((plan) => ({ ...plan, drillOn: "" })),
     Task: tables.Task.map((task) => ({
       ...task,
       dueAt: later(task.dueAt),
@@ -89,7 +96,7 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
 }
 
 /**
- * The plan without anybody in it: people are numbers, also where a text names them. Their details, all records and all wordings
+ * The plan without anybody in it: people are numbers, also where a text names them. Their details, all records, wordings and run sheets
  * are left out. Names of people who are not on the list cannot be recognised in titles and notes.
  */
 export function withoutPersonalData(given: FileTables): FileTables {
@@ -157,6 +164,13 @@ export function withoutPersonalData(given: FileTables): FileTables {
       doneBy: "",
     })),
     Wording: [],
+    RunSheet: [],
+    ContingencyPlan: tables.ContingencyPlan.map((plan) => ({
+      ...plan,
+      phone: "",
+      trigger: blind(plan.trigger).slice(0, 300),
+      steps: plan.steps.map((step) => blind(step).slice(0, 150)),
+    })),
   }
 }
 

@@ -33,3 +33,5 @@ export const leads = {
   leaderId: perhaps("Participation"),
 }
 export const imported = z.record(z.string(), z.unknown()).default({})
+/** Bytes, as PostgreSQL writes them. */
+export const binary = z.string().startsWith("\\x")

@@ -1,8 +1,11 @@
 import { z } from "zod"
+import { DUTY_ROLES } from "@/lib/duty/schema"
 import { calendarDay, eventDetails, eventSettings } from "@/lib/events/schema"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
+import { contingencyFields } from "@/lib/incidents/schema"
 import { SCOPE_KINDS, SCOPE_ROLES, waitsFor } from "@/lib/meetings/schema"
 import { frozenGroupV1, frozenPersonV1 } from "@/lib/people/schema/frozen"
+import { printedMarks, runContent } from "@/lib/run-sheet/schema"
 import { planState } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
 import { taskRecord } from "@/lib/tasks/schema"
@@ -156,5 +159,15 @@ export const PLAN_TABLES = {
   }),
   TaskHelper: rows({ taskId: of("Task"), participationId: of("Participation") }),
   AreaLead: rows({ eventId: of("Event"), area: z.enum(WORK_AREAS), ...leads }),
+  RunSheet: rows({ meetingId: of("Meeting"), content: runContent, printed: printedMarks.default({}) }),
+  DutyMember: rows({ participationId: of("Participation"), role: z.enum(DUTY_ROLES), since: moment }),
+  ContingencyPlan: rows({
+    ...inEvent,
+    ...contingencyFields.shape,
+    ownerId: leads.ownerId,
+    backupId: leads.backupId,
+    drilledOn: contingencyFields.shape.drillOn,
+    version: whole,
+  }),
   Wording: rows({ ...inEvent, meetingId: perhaps("Meeting"), kind: z.enum(WORDING_KINDS), text }),
 }

@@ -14,6 +14,7 @@ import { BALLOT_COLOURS, ELECTION_STATES, electionSetup } from "@/lib/votes/sche
 import { voteFigures } from "@/lib/votes/schema/vote"
 import {
   author,
+  binary,
   count,
   flag,
   frozen,
@@ -34,7 +35,7 @@ import {
 
 /** What has happened. Published versions keep people and meetings that were removed since, so some ids here refer to nothing. */
 export const RECORD_TABLES = {
-  TaskFile: rows({ id, taskId: of("Task"), name: named, bytes: z.string().startsWith("\\x") }),
+  TaskFile: rows({ id, taskId: of("Task"), name: named, bytes: binary }),
   RoomConfirmation: rows({
     meetingId: of("Meeting"),
     roomId: id,

@@ -13,6 +13,12 @@ export const limitSettings = z.object({
   staffPercent: upTo(100, 20),
   /** Tasks of one person that are due in the same hour. */
   tasksPerHour: upTo(100, 8),
+  /** Minutes before a meeting by which its crew is in place. */
+  crewEarlyMinutes: upTo(240, 30),
+  /** Hours between two shifts of one person. */
+  dutyRestHours: upTo(168, 12),
+  /** Days after which a contingency plan is drilled again. */
+  drillDays: upTo(1000, 365),
   /** Local hours between which no reminder is sent. */
   quietFrom: upTo(23, 21),
   quietTo: upTo(23, 7),

@@ -34,6 +34,9 @@ const byTime = (a: Finding, b: Finding): number =>
 
 const AREA_OF_PAGE: Partial<Record<MendPage, WorkArea>> = {
   seating: "seats",
+  runSheet: "script",
+  duty: "security",
+  incidents: "security",
   releases: "seats",
   people: "seats",
   print: "cards",

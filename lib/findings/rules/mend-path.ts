@@ -13,6 +13,9 @@ const PATHS: Readonly<Record<MendPage, (meetingId: string) => string>> = {
   attendance: (meetingId) => `attendance/${meetingId}`,
   rostrum: (meetingId) => `readiness?row=${meetingId}&area=seats`,
   papers: (meetingId) => (meetingId ? `print?meeting=${meetingId}` : "print"),
+  runSheet: (meetingId) => `run-sheets/${meetingId}`,
+  duty: () => "duty",
+  incidents: () => "incidents",
   wordings: () => "readiness/wordings",
   print: (meetingId) => `print?meeting=${meetingId}`,
 }

@@ -1,7 +1,14 @@
 import { db, type Tx } from "@/lib/platform/db"
 
-/** What depends on a meeting: meetings below it, assigned seats, tasks, notices, agenda items. */
-export type MeetingDependents = { children: number; seats: number; tasks: number; notices: number; agenda: number }
+/** What depends on a meeting: meetings below it, assigned seats, tasks, notices, agenda items, its run sheet. */
+export type MeetingDependents = {
+  children: number
+  seats: number
+  tasks: number
+  notices: number
+  agenda: number
+  sheets: number
+}
 
 /** Callers check permissions. */
 export async function meetingDependents(meetingId: string, tx: Tx = db()): Promise<MeetingDependents> {
@@ -10,5 +17,5 @@ export async function meetingDependents(meetingId: string, tx: Tx = db()): Promi
   const tasks = await tx.task.count({ where: { meetingId } })
   const notices = await tx.notice.count({ where: { meetingId } })
   const agenda = await tx.agendaItem.count({ where: { meetingId } })
-  return { children, seats, tasks, notices, agenda }
+  return { children, seats, tasks, notices, agenda, sheets: await tx.runSheet.count({ where: { meetingId } }) }
 }

@@ -51,3 +51,7 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
   })
   return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, presidium, standingChairs, heads }
 })
+
+/** The participant with this id, if there is one. */
+export const listedAs = (people: readonly Participant[], id: string | null): Participant | undefined =>
+  people[indexRoster(people).numberOf.get(id ?? "") ?? -1]

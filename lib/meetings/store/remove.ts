@@ -13,7 +13,7 @@ import { expectCurrent, openMeetings } from "./open"
 const hasOnlyItself = async (tx: Tx, id: string): Promise<boolean> => {
   const none = { none: {} }
   const alone = { seatingPlan: null, confirmation: null, tasks: none, notices: none, presence: none, wordings: none }
-  return (await tx.meeting.count({ where: { id, ...alone } })) > 0
+  return (await tx.meeting.count({ where: { id, ...alone, runSheet: null } })) > 0
 }
 
 /**
@@ -29,9 +29,9 @@ export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome
     if (!found.ok) return found
     if ((await tx.register.count({ where: { meetingId: ask.meetingId } })) > 0)
       return refuse({ code: "meeting_has_register" })
-    const { children, seats, tasks, notices } = await meetingDependents(ask.meetingId, tx)
-    if (!ask.confirmed && children + seats + tasks + notices > 0)
-      return refuse({ code: "meeting_has_more", children, seats, tasks, notices })
+    const { children, seats, tasks, notices, sheets } = await meetingDependents(ask.meetingId, tx)
+    if (!ask.confirmed && children + seats + tasks + notices + sheets > 0)
+      return refuse({ code: "meeting_has_more", children, seats, tasks, notices, sheets })
     const { id, title, parentId } = found.value
     const whole = await hasOnlyItself(tx, id)
     const summary = await opened.value.summary(found.value)

@@ -64,9 +64,9 @@ const isElsewhere = (a: MeetingPlan, b: MeetingPlan): boolean =>
   a.from !== b.from || a.to !== b.to || a.roomId !== b.roomId || a.cancelled !== b.cancelled
 
 async function remove(tx: Tx, opened: Opened, id: string): Promise<Outcome<null, MeetingRefusal>> {
-  const { children, seats, tasks, notices } = await meetingDependents(id, tx)
-  if (children + seats + tasks + notices > 0)
-    return refuse({ code: "meeting_has_more", children, seats, tasks, notices })
+  const { children, seats, tasks, notices, sheets } = await meetingDependents(id, tx)
+  if (children + seats + tasks + notices + sheets > 0)
+    return refuse({ code: "meeting_has_more", children, seats, tasks, notices, sheets })
   await tx.meeting.delete({ where: { id } })
   opened.wrote([], [id])
   return accept(null)

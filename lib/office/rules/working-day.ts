@@ -1,4 +1,5 @@
 import chineseDays from "chinese-days"
+import { Recent } from "@/lib/kernel/recent"
 
 export type WorkingDay = {
   works: boolean
@@ -26,18 +27,23 @@ const FIXED: Readonly<Record<string, string>> = {
 
 const known = new Map<string, WorkingDay>()
 
+const announced = new Recent<boolean>(50)
+
+/** Whether the calendar has the holidays and 调休 of a year. */
+export const holidaysAnnounced = (year: number): boolean =>
+  announced.get(`${year}`) ??
+  announced.set(`${year}`, chineseDays.getDayDetail(new Date(year, 9, 1, 12)).name.includes(","))
+
 /** The calendar describes holidays and make-up working days as "National Day,国庆节,3", other days by their weekday. */
 function byCalendar(day: string): WorkingDay {
   const [year = 0, month = 1, date = 1] = day.split("-").map(Number)
   // Noon in the machine's own zone: the calendar reads local fields, and a plain ISO day would shift by one west of
   // Greenwich.
-  const detail = (m: number, d: number) => chineseDays.getDayDetail(new Date(year, m - 1, d, 12))
-  const { work, name } = detail(month, date)
+  const { work, name } = chineseDays.getDayDetail(new Date(year, month - 1, date, 12))
   const [, holiday = ""] = name.split(",")
   if (holiday !== "") return work ? WORKS : { works: false, reason: "holiday", name: holiday }
   const fixed = FIXED[day.slice(5)]
-  const announced = detail(10, 1).name.includes(",")
-  if (fixed !== undefined && !announced) return { works: false, reason: "holiday", name: fixed }
+  if (fixed !== undefined && !holidaysAnnounced(year)) return { works: false, reason: "holiday", name: fixed }
   return work ? WORKS : WEEKEND
 }
 

@@ -19,8 +19,18 @@ async function withAppointments(tx: Tx, personIds: string[]): Promise<string[]> 
 export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boolean> {
   const none = { none: {} }
   const tasks = { ownedTasks: none, helpedTasks: none, backedTasks: none, ledTasks: none, ownedAreas: none }
+  const duty = { shifts: none, dutyMember: null, dutyLeave: none, ownedPlans: none, backedPlans: none }
   const said = { receipts: none, presence: none, links: none, substitutes: none, represents: none, standsForId: null }
-  const where = { id: { in: [...ids] }, seats: none, scopes: none, card: null, mandateChanges: none, ...tasks, ...said }
+  const where = {
+    id: { in: [...ids] },
+    seats: none,
+    scopes: none,
+    card: null,
+    mandateChanges: none,
+    ...tasks,
+    ...said,
+    ...duty,
+  }
   return (await tx.participation.count({ where })) === new Set(ids).size
 }
 

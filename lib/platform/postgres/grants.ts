@@ -5,7 +5,7 @@ const PROGRAM_ROLE = "huiwu_app"
 /** Advisory lock: two processes that start at once set the rights one after the other. */
 const GRANTS = 4_811_004
 /** Tables to which the program may add rows, and never change or delete any. */
-const APPEND_ONLY = ["AuditEntry", "AuditSeal", "RegisterEntry", "HeadCount"]
+const APPEND_ONLY = ["AuditEntry", "AuditSeal", "RegisterEntry", "HeadCount", "RunMark"]
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 const userOf = (url: string): string => decodeURIComponent(new URL(url).username)

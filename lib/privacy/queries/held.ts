@@ -42,6 +42,7 @@ export async function heldAbout(
     answersOf(ids, words),
     othersOf(person, words),
     attendanceHeld(person, words),
+    dutyHeld(ids, words),
   ]
   return [...(await Promise.all(parts)).flat(), ...copies]
 }
@@ -178,4 +179,18 @@ async function attendanceHeld({ personId, participations }: WholePerson, { t, lo
       line(decidedOn, word("absences", `outcome.${outcome}`), statement),
     ),
   ]
+}
+
+/** Shifts, and leave from them. */
+async function dutyHeld(ids: string[], { locale }: Words): Promise<HeldLine[]> {
+  const t = wordsFor(locale, "duty")
+  const [shifts, leave] = await Promise.all([
+    db().dutyShift.findMany({ where: { holderId: { in: ids } }, orderBy: { startsAt: "asc" } }),
+    db().dutyLeave.findMany({ where: { participationId: { in: ids } } }),
+  ])
+  return [...shifts, ...leave].map((one) => [
+    t("title"),
+    `${stamp(one.startsAt)} – ${stamp(one.endsAt)}`,
+    "role" in one ? messageOfData(t, `roles.${one.role}`) : t("leave"),
+  ])
 }

@@ -31,6 +31,20 @@ const TEXTS = [
   { table: "LateChange", columns: ["subjectName"], of: inEvents },
   { table: "Itinerary", columns: ["entries", "changes"], of: ofVersions },
   { table: "Task", columns: ["title", "standard", "result", "doneBy"], of: inEvents },
+  { table: "RunSheet", columns: ["content"], of: ofMeetings },
+  { table: "DutyShift", columns: ["note"], of: inEvents },
+  { table: "ContingencyPlan", columns: ["trigger", "steps"], of: inEvents },
+  {
+    table: "ContingencyNote",
+    columns: ["text", "authorName"],
+    of: Prisma.sql`"planId" IN (SELECT id FROM "ContingencyPlan" WHERE ${inEvents})`,
+  },
+  { table: "Incident", columns: ["place"], of: inEvents },
+  {
+    table: "IncidentEntry",
+    columns: ["who", "text", "authorName"],
+    of: Prisma.sql`"incidentId" IN (SELECT id FROM "Incident" WHERE ${inEvents})`,
+  },
   { table: "Wording", columns: ["text"], of: inEvents },
   { table: "GateClosing", columns: ["reason"], of: ofMeetings },
   { table: "RegisterEntry", columns: ["note"], of: ofMeetings },
@@ -51,7 +65,8 @@ const TEXTS = [
   { table: "Waiver", columns: ["reason"], of: inEvents },
 ] as const
 
-const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures"])
+const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures", "content"])
+const LIST_COLUMNS = new Set(["steps"])
 const name = (text: string): Prisma.Sql => Prisma.raw(`"${text}"`)
 
 /** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. */
@@ -74,7 +89,9 @@ export async function eraseFromRecords(tx: Tx, eventIds: readonly string[], who:
     const changed = columns.map((column) =>
       JSON_COLUMNS.has(column)
         ? Prisma.sql`${name(column)} = replace(${name(column)}::text, ${inJson(who.name)}, ${inJson(who.pseudonym)})::jsonb`
-        : Prisma.sql`${name(column)} = replace(${name(column)}, ${who.name}, ${who.pseudonym})`,
+        : LIST_COLUMNS.has(column)
+          ? Prisma.sql`${name(column)} = ARRAY(SELECT replace(unnest(${name(column)}), ${who.name}, ${who.pseudonym}))`
+          : Prisma.sql`${name(column)} = replace(${name(column)}, ${who.name}, ${who.pseudonym})`,
     )
     await tx.$executeRaw`
       ${events} UPDATE ${name(table)} SET ${Prisma.join(changed)} WHERE ${of} AND position(${who.name} IN concat_ws(' ', ${all})) > 0`

@@ -1,9 +1,9 @@
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { dueToErase } from "../queries/due"
 import { erasePerson } from "./erase"
 
-const BY_RULE = { kind: "system", name: "system" } as const
 /** People erased in one round: each reaches into all published versions of their events. */
 const MOST = 50
 
@@ -24,6 +24,6 @@ export async function keepByRule(now: Date): Promise<Kept> {
   }
   let people = 0
   for (const person of (await dueToErase(now)).due.slice(0, MOST))
-    if ((await erasePerson(BY_RULE, person)).ok) people += 1
+    if ((await erasePerson(THE_PROGRAM, person)).ok) people += 1
   return { entries, people }
 }

@@ -2,14 +2,12 @@ import { eventFor } from "@/lib/events/queries/access"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { participantsOf } from "@/lib/people/queries/participants"
-import { displayNames } from "@/lib/people/rules/display-names"
-import type { Participant } from "@/lib/people/schema"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { mayReadTasks } from "../policy"
 import { keyTaskGaps } from "../rules/key-tasks"
 import { peopleOfTask, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
+import { staffChoices } from "./staff"
 
 const iso = (column: string) =>
   Prisma.raw(`to_char("${column}" AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "${column}"`)
@@ -48,8 +46,6 @@ export async function taskRecordsAgain(
 export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaLeadRow[]> =>
   (await tx.areaLead.findMany({ where: { eventId }, omit: { eventId: true } })) as AreaLeadRow[]
 
-export type StaffChoice = { id: string; name: string; groupName: string; duty: string }
-
 /** The tasks of an event with names, and what their forms offer. Callers check permissions. */
 export async function taskDesk(eventId: string) {
   const [records, meetings, files] = await Promise.all([
@@ -61,25 +57,8 @@ export async function taskDesk(eventId: string) {
     }),
     db().taskFile.findMany({ where: { task: { eventId } }, omit: { bytes: true }, orderBy: { id: "asc" } }),
   ])
-  const named = [...new Set(records.flatMap(peopleOfTask))]
-  const wanted = await db().participation.findMany({
-    where: { eventId, OR: [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: named } }] },
-    select: { id: true },
-  })
-  const people = await participantsOf(
-    eventId,
-    db(),
-    wanted.map(({ id }) => id),
-  )
-  const names = displayNames(people)
-  const choice = ({ id, groupName, duty }: Participant): StaffChoice => ({
-    id,
-    name: names.get(id) ?? "",
-    groupName,
-    duty,
-  })
-  const nameOf = (id: string | null): string => names.get(id ?? "") ?? ""
-  const groups = new Map(people.map(({ id, groupName }) => [id, groupName]))
+  const { nameOf, staff, leaders } = await staffChoices(eventId, records.flatMap(peopleOfTask))
+  const groups = new Map(leaders.map(({ id, groupName }) => [id, groupName]))
   const titles = new Map(meetings.map(({ id, title }) => [id, title]))
   const filesOf = groupedBy(files, ({ taskId }) => taskId)
   const tasks = records.map(
@@ -101,9 +80,8 @@ export async function taskDesk(eventId: string) {
   )
   return {
     tasks,
-    staff: people.filter(({ category }) => category === "STAFF").map(choice),
-    /** Possible leading officials: also those with a rank. */
-    leaders: people.map(choice),
+    staff,
+    leaders,
     missing: gaps.filter(({ missing }) => missing).length,
     meetings: meetings.map(({ id, title, startsAt }) => ({ id, title, startsAt: startsAt?.toISOString() ?? null })),
   }

@@ -1,15 +1,13 @@
-import { delegateLanguages } from "@/lib/accounts/store/language"
 import type { EventHead } from "@/lib/events/schema"
 import { inEventAs } from "@/lib/events/store/lock"
-import type { SystemActor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
-import { composeMail } from "@/lib/notices/rules/compose"
-import { enqueue, type OutgoingMail } from "@/lib/notices/store/outbox"
-import { withOwnPages } from "@/lib/notices/store/own-page"
+import { tellPeople } from "@/lib/notices/store/tell-people"
 import { listedPeople } from "@/lib/people/queries/participants"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -18,7 +16,6 @@ import { taskRecords } from "../queries/tasks"
 import { remindersFor } from "../rules/reminders"
 import { dueText, peopleOfTask } from "../rules/task"
 
-const SYSTEM: SystemActor = { kind: "system", name: "system" }
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
 type Told = Record<string, number>
@@ -41,16 +38,7 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   if (due.length === 0) return 0
   const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])
   const byPerson = groupedBy(due, ({ to }) => to)
-  const reached = people.filter(({ id, email }) => email !== "" && byPerson.has(id))
-  const pages = await withOwnPages(
-    tx,
-    SYSTEM,
-    eventId,
-    reached.map(({ id }) => id),
-  )
-  const languageOfPerson = await delegateLanguages(tx, eventId)
-  const mails = reached.map(({ id, name, email }): OutgoingMail => {
-    const locale = languageOfPerson(id)
+  const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "tasks")
     const lines = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)].map(([task, reasons]) => {
       const owner = task.ownerId === id ? "" : people.find((one) => one.id === task.ownerId)?.name
@@ -62,28 +50,12 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
         .filter(Boolean)
         .join(" · ")
     })
-    const ask = {
-      eventId,
-      eventTitle: event.shortTitle,
-      to: email,
-      name,
-      title: t("remind.title"),
-      body: t("remind.body"),
-      lines,
-      pageOf: pages.has(id) ? id : null,
-      answerBy: null,
-      wantsAnswer: false,
-    }
-    return {
-      kind: "task",
-      dedupeKey: `task:${id}:${now.toISOString()}`,
-      payload: composeMail(ask, wordsFor(locale, "notices")),
-    }
-  })
+    return { title: t("remind.title"), body: t("remind.body"), lines }
+  }
   for (const { told, mark } of due) told[mark] = now.getTime()
   const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
   await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
-  return enqueue(tx, mails, now)
+  return (await tellPeople(tx, event, { key: `task:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)).mails
 }
 
 /** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */
@@ -95,7 +67,9 @@ export async function remindOfTasks(now: Date): Promise<number> {
   }
   let mails = 0
   for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
-    const done = await inEventAs(SYSTEM, id, mayPlanTasks, async (tx, event) => accept(await remindIn(tx, event, now)))
+    const done = await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
+      accept(await remindIn(tx, event, now)),
+    )
     if (done.ok) mails += done.value
   }
   return mails

@@ -1,35 +1,18 @@
 import { linkTokensFor } from "@/lib/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/audit/store"
-import { maySeeEvent } from "@/lib/events/policy"
-import { lockForDay } from "@/lib/events/store/lock"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { storable } from "@/lib/kernel/storable"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { mayPlanTasks } from "../policy"
 import { placesWithTasks } from "../queries/tasks"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
+import { workerIn } from "./worker"
 
 const LARGEST_FILE_MB = 8
 const MOST_FILES = 5
-
-/** Locks the event and tells who the actor is in it: their own place on the list, and whether they plan tasks. */
-async function workerIn(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<{ id: string; plans: boolean }>> {
-  if (actor.kind === "delegate") {
-    await tx.$queryRaw`SELECT 1 FROM "Event" WHERE id = ${actor.eventId} FOR NO KEY UPDATE`
-    return accept({ id: actor.participationId, plans: false })
-  }
-  const access = await lockForDay(tx, actor, eventId, maySeeEvent)
-  if (!access.ok) return access
-  const place = await tx.participation.findFirst({
-    where: { eventId, person: { users: { some: { id: actorId(actor) } } } },
-    select: { id: true },
-  })
-  return accept({ id: place?.id ?? "", plans: mayPlanTasks(actor, access.value.membership) })
-}
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 

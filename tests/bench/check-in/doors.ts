@@ -1,9 +1,10 @@
 import { randomBytes } from "node:crypto"
 import { Agent, request } from "node:http"
-import type { SentEntry } from "@/lib/attendance/schema/asks"
+import type { MeetingInEvent, SentEntry } from "@/lib/attendance/schema/asks"
 import type { FeedCursor, RegisterFeed, SyncAnswer } from "@/lib/attendance/schema/register"
 import { addDevice, pairDevice } from "@/lib/attendance/store/devices"
 import { must } from "@/lib/cli/demo/must"
+import type { UserActor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { largeEvent, publishUnchecked } from "@/tests/support/large-event"
@@ -28,13 +29,18 @@ export const postJson = <T>(url: string, cookie: string, body: unknown): Promise
   })
 
 /** A published congress with so many paired devices for its opening. */
-export const congressWithDoors = (people: number, devices: number) =>
+export const congressWithDoors = (
+  people: number,
+  devices: number,
+  more?: (actor: UserActor, opening: MeetingInEvent) => Promise<void>,
+) =>
   prepared(async (actor) => {
     const now = new Date()
     const {
       eventId,
       plenaries: [meetingId = ""],
     } = await largeEvent(actor, { people, seated: 1 })
+    await more?.(actor, { eventId, meetingId })
     await publishUnchecked(actor, eventId, now)
     // Devices end with their event, in whatever year this runs.
     await db().event.update({ where: { id: eventId }, data: { endsOn: `${now.getFullYear() + 2}-01-01` } })

@@ -8,13 +8,16 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import { wordsFor } from "@/lib/platform/messages"
 import { randomOf } from "../seating/constraints/small"
 import { type CleanEvent, cleanEvent } from "./clean-event"
+import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
 
 // Conflicts, seats, key tasks and stale prints have tables and properties of their own, beside their rules.
 // The clean event lacks the parts that only they read.
 const DETAILS = CHECKS.filter(({ words }) => words === "details")
+// Those of the day itself are tried on an event that has run sheets, a roster and plans.
+const OF_THE_DAY = DETAILS.filter(({ noun }) => ["runSheet", "duty", "incidents"].includes(noun))
 const found = (event: CleanEvent, memory?: FindMemory) =>
-  findAll(DETAILS, event as unknown as EventSnapshot, {}, memory)
+  findAll("duty" in event ? OF_THE_DAY : DETAILS, event as unknown as EventSnapshot, {}, memory)
 const codesIn = (event: CleanEvent) =>
   found(event)
     .map(({ code }) => code)
@@ -22,6 +25,11 @@ const codesIn = (event: CleanEvent) =>
 const CODES = FAULTS.map(([code]) => code).sort()
 
 function broken(code: string, n: number): CleanEvent {
+  if (code in DAY_FAULTS) {
+    const day = cleanDay()
+    DAY_FAULTS[code]?.(day, n)
+    return day
+  }
   const event = cleanEvent()
   for (const [own, plant] of FAULTS) if (own === code) plant(event, n)
   return event
@@ -29,7 +37,8 @@ function broken(code: string, n: number): CleanEvent {
 
 test("a clean event has no finding, and every check has a fault to find", () => {
   expect(codesIn(cleanEvent())).toEqual([])
-  expect(CODES).toEqual(
+  expect(codesIn(cleanDay())).toEqual([])
+  expect([...CODES, ...Object.keys(DAY_FAULTS)].sort()).toEqual(
     checkLines(DETAILS)
       .map(({ code }) => code)
       .sort(),
@@ -39,6 +48,17 @@ test("a clean event has no finding, and every check has a fault to find", () => 
 test.each(CODES)("%s alone is found in each of 160 mutations that break it", (code) => {
   for (let n = 0; n < 160; n++) expect(codesIn(broken(code, n)), `mutation ${n}`).toEqual([code])
 })
+
+test.each(Object.keys(DAY_FAULTS))(
+  "%s alone is found wherever it is planted, and can be said in both languages",
+  (code) => {
+    for (let n = 0; n < 12; n++) expect(codesIn(broken(code, n)), `mutation ${n}`).toEqual([code])
+    for (const locale of ["zh-CN", "en"] as const)
+      expect(found(broken(code, 0)).map(findingWords(locale, "Asia/Shanghai").finding).join()).not.toMatch(
+        /[{}]|findings\.|undefined/,
+      )
+  },
+)
 
 test("all faults in one plan are found once each, and can be said in both languages", () => {
   const event = cleanEvent()

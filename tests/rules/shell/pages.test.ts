@@ -3,6 +3,7 @@ import { eventActionsOf, eventPagesOf, officePagesOf } from "@/components/shell/
 import type { Role, UserActor } from "@/lib/kernel/actor"
 
 const as = (role: Role): UserActor => ({ kind: "user", id: "1", name: "甲", role })
+const DAY = ["command", "runSheets", "duty", "incidents"]
 const ALL = [
   "overview",
   "people",
@@ -17,6 +18,7 @@ const ALL = [
   "attendance",
   "absences",
   "readiness",
+  ...DAY,
 ]
 
 describe("everybody sees the pages that are their business", () => {
@@ -24,13 +26,13 @@ describe("everybody sees the pages that are their business", () => {
     ["ADMINISTRATOR", [], ALL],
     ["ORGANISER", [], ALL],
     ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences"].includes(page))],
-    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness"]],
+    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness", ...DAY]],
     [
       "CLERK",
       ["people", "notices"],
-      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance", "readiness"],
+      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance", "readiness", ...DAY],
     ],
-    ["DOOR", [], ["overview", "people", "schedule", "seating", "attendance"]],
+    ["DOOR", [], ["overview", "people", "schedule", "seating", "attendance", "runSheets", "incidents"]],
   ] as const)("%s in charge of %j", (role, areas, pages) => {
     expect(eventPagesOf(as(role), { areas }).toSorted()).toEqual(pages.toSorted())
   })

@@ -93,7 +93,9 @@ test("the owner is reminded once and not at night, the leading official two hour
     const now = Date.parse(`2027-02-20T${time}+08:00`)
     await Promise.all([remindOfTasks(new Date(now)), remindOfTasks(new Date(now + 1))])
     return Promise.all(
-      [ownerId, leaderId].map((id) => db().outboxMessage.count({ where: { dedupeKey: { startsWith: `task:${id}` } } })),
+      [ownerId, leaderId].map((id) =>
+        db().outboxMessage.count({ where: { dedupeKey: { startsWith: "task:", endsWith: `:${id}` } } }),
+      ),
     )
   }
   expect(await mailsAt("03:00")).toEqual([0, 0])

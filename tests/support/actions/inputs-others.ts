@@ -55,6 +55,11 @@ export const otherInputs: Record<string, Trial> = {
 /** What each form of a delegate's pages is tried with. */
 export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   "check-in": { code: "000000" },
+  "ask-swap": { shiftId: "shift", otherId: "other" },
+  "answer-swap": { shiftId: "shift", otherId: "other", answer: "yes" },
+  "shift-note": { shiftId: "shift", note: "无异常" },
+  "take-over": { shiftId: "shift", seen: "" },
+  "report-incident": { planId: "other", place: "东门" },
   "accept-tasks": {},
   "finish-task": { taskId, result: "已发完" },
   acknowledge: { version: "1" },

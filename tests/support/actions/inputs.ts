@@ -1,4 +1,5 @@
 import { accountInputs } from "./inputs-accounts"
+import { commandInputs } from "./inputs-command"
 import { dayInputs } from "./inputs-day"
 import { meetingInputs } from "./inputs-meetings"
 import { otherInputs } from "./inputs-others"
@@ -34,4 +35,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...otherInputs,
   ...dayInputs,
   ...readinessInputs,
+  ...commandInputs,
 }

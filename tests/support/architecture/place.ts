@@ -42,7 +42,12 @@ export const FLOORS: readonly (readonly string[])[] = [
   // The day itself goes by the published version.
   ["attendance"],
   ["votes", "absences"],
+  ["duty"],
+  // Both tell whoever is on duty.
+  ["incidents", "run-sheet"],
   ["checks"],
+  // The day on one board.
+  ["command"],
   // A plan is proposed only when no check blocks it any more.
   ["publishing"],
   // One late change carried through all of it.

@@ -7,17 +7,24 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { currentLocale } from "@/lib/platform/i18n"
 import { unwaiveFindingAction, waiveFindingAction } from "./actions"
 
-type Props = { actor: UserActor; eventId: string; page: "schedule" | "tasks"; mendedAt: readonly MendPage[] }
+type Props = {
+  actor: UserActor
+  eventId: string
+  meetingId?: string
+  page: "schedule" | "tasks" | "here"
+  mendedAt: readonly MendPage[]
+}
 
 /** The panel of findings on a page of an event; nothing when there are none. */
-export async function PageFindings({ actor, eventId, page, mendedAt }: Props) {
+export async function PageFindings({ actor, eventId, meetingId, page, mendedAt }: Props) {
   const [found, t] = await Promise.all([findingsOfPages(actor, eventId, mendedAt), getTranslations("findings")])
-  if (!found || found.findings.length === 0) return null
+  const findings = found?.findings.filter(({ meetingIds }) => !meetingId || meetingIds.includes(meetingId)) ?? []
+  if (!found || findings.length === 0) return null
   return (
     <div className="mt-4">
       <FindingsPanel
         event={found.event}
-        findings={found.findings}
+        findings={findings}
         words={findingWords(await currentLocale(), found.event.zone)}
         title={t(`ofPage.${page}`)}
         waiving={found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null}

@@ -12,6 +12,7 @@ import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
 import { finishTaskAsk } from "@/lib/tasks/schema"
 import { acceptOwnTasks, finishTask } from "@/lib/tasks/store/work"
 import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
+import { DAY_FORMS } from "./day-forms"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
 
@@ -62,12 +63,14 @@ const finish = delegateForm(
 
 /** Forms that lead back to another page than the first. */
 export const PAGE_OF_FORM: Partial<Record<string, string>> = {
+  ...Object.fromEntries(Object.keys(DAY_FORMS).map((name) => [name, "/day"])),
   "check-in": "/check-in",
   "accept-tasks": "/tasks",
   "finish-task": "/tasks",
 }
 
 const forms = {
+  ...DAY_FORMS,
   "accept-tasks": acceptTasks,
   "finish-task": finish,
   "check-in": checkIn,

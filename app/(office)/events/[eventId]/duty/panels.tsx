@@ -1,0 +1,291 @@
+import { useLocale, useTranslations } from "next-intl"
+import { TellingButton, TellingDialog } from "@/components/notices/telling"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { FactList } from "@/components/ui/fact-list"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import type { DutyDesk } from "@/lib/duty/queries"
+import { openSwaps, swapChoices } from "@/lib/duty/rules/fit"
+import { dutyNow, handOverRows, handOverSeen } from "@/lib/duty/rules/on-duty"
+import { shiftTime } from "@/lib/duty/rules/slots"
+import type { DutyRole, Shift } from "@/lib/duty/schema"
+import { DUTY_ROLES } from "@/lib/duty/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayAndTime, dayOf, fieldOfInstant, shortDay } from "@/lib/kernel/zoned"
+import {
+  answerSwapAction,
+  askSwapAction,
+  dutyLeaveAction,
+  endDutyLeaveAction,
+  saveShiftAction,
+  shiftNoteAction,
+  takeOverAction,
+} from "./actions"
+
+type Props = { desk: DutyDesk }
+
+const actsFor = ({ plans, me }: DutyDesk, { holderId }: Shift): boolean =>
+  holderId !== null && (plans || holderId === me)
+const named = ({ nameOf, event }: DutyDesk, shift: Shift, locale: Locale): string =>
+  `${nameOf(shift.holderId)} ${shiftTime(shift, event.zone, locale)}`
+
+/** Who has a role now, and the hand-over to the next. */
+export function OnDutyNow({ desk, post }: Props & { post: DutyRole }) {
+  const t = useTranslations("duty")
+  const locale = useLocale()
+  const { held, due, next, late } = dutyNow(desk.facts.shifts, post, desk.now)
+  const eventId = desk.event.id
+  return (
+    <Panel
+      padded
+      title={t(`roles.${post}`)}
+      aside={
+        late && (
+          <Badge mark tone="seal">
+            {t("late")}
+          </Badge>
+        )
+      }
+      actions={
+        <>
+          {held && actsFor(desk, held) ? (
+            <FormDialog
+              size="sm"
+              label={t("note")}
+              about={desk.nameOf(held.holderId)}
+              submit={t("save")}
+              action={shiftNoteAction}
+              fixed={{ eventId, shiftId: held.id }}
+            >
+              <TextAreaField
+                name="note"
+                label={t("note")}
+                hint={t("noteHint")}
+                rows={6}
+                required
+                maxLength={2000}
+                defaultValue={held.note}
+              />
+            </FormDialog>
+          ) : null}
+          {due
+            .filter((shift) => actsFor(desk, shift))
+            .map((shift) => (
+              <FormDialog
+                key={shift.id}
+                size="sm"
+                label={
+                  shift.holderId === desk.me ? t("takeOver") : t("takeOverFor", { name: desk.nameOf(shift.holderId) })
+                }
+                lead={t("stays")}
+                submit={t("takeOver")}
+                action={takeOverAction}
+                fixed={{ eventId, shiftId: shift.id, seen: handOverSeen(held, desk.incidents) }}
+              >
+                <FactList rows={handOverRows(held, desk.incidents, t)} />
+              </FormDialog>
+            ))}
+        </>
+      }
+    >
+      <FactList
+        rows={[
+          [t("now"), held ? <b key="held">{named(desk, held, locale)}</b> : t("nobodyNow")],
+          [t("next"), next ? named(desk, next, locale) : t("none")],
+        ]}
+      />
+    </Panel>
+  )
+}
+
+export function ShiftForm({ desk: { event, leaders }, shift }: Props & { shift?: Shift }) {
+  const t = useTranslations("duty")
+  return (
+    <TellingDialog
+      size="sm"
+      label={t(shift ? "changeShift" : "addShift")}
+      submit={t("save")}
+      action={saveShiftAction}
+      fixed={{ eventId: event.id, shiftId: shift?.id ?? null, revision: shift?.revision }}
+    >
+      <FieldGroup least={220}>
+        <SelectField name="role" label={t("role")}>
+          {optionsFor(shift ? [shift.role] : DUTY_ROLES, (role) => t(`roles.${role}`))}
+        </SelectField>
+        <OwnerSelect
+          name="holderId"
+          label={t("person")}
+          empty={t("nobody")}
+          staff={leaders}
+          defaultValue={shift?.holderId ?? ""}
+        />
+        {(["from", "to"] as const).map((end) => (
+          <TextField
+            key={end}
+            name={end}
+            label={t(end)}
+            type="datetime-local"
+            required
+            defaultValue={shift && fieldOfInstant(fromMinutes(shift[end]), event.zone)}
+          />
+        ))}
+      </FieldGroup>
+      {shift ? <CheckField name="remove" label={t("removeShift")} /> : null}
+    </TellingDialog>
+  )
+}
+
+/** The shift that was opened: its record, and what can be done with it. */
+export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
+  const t = useTranslations("duty")
+  const locale = useLocale()
+  const choices = actsFor(desk, shift) ? swapChoices(desk.facts, shift, desk.now) : []
+  return (
+    <Panel
+      padded
+      className="border-blue"
+      title={named(desk, shift, locale)}
+      actions={
+        <>
+          {choices.length > 0 ? (
+            <TellingDialog
+              size="sm"
+              label={t("askSwap")}
+              lead={t("swapLead")}
+              submit={t("sendSwap")}
+              action={askSwapAction}
+              fixed={{ eventId: desk.event.id, shiftId: shift.id }}
+            >
+              <SelectField name="otherId" label={t("swapWith")}>
+                {namedOptions(choices.map((one) => ({ id: one.id, name: named(desk, one, locale) })))}
+              </SelectField>
+            </TellingDialog>
+          ) : null}
+          {desk.plans ? <ShiftForm desk={desk} shift={shift} /> : null}
+        </>
+      }
+    >
+      <FactList
+        rows={[
+          [
+            t("taken"),
+            shift.takenAt
+              ? t("takenWith", {
+                  time: dayAndTime(fromMinutes(shift.takenAt), desk.event.zone, locale),
+                  count: shift.incidentIds.length,
+                })
+              : "—",
+          ],
+          [t("note"), shift.note || t("none")],
+        ]}
+      />
+    </Panel>
+  )
+}
+
+export function SwapRequests({ desk }: Props) {
+  const t = useTranslations("duty")
+  const locale = useLocale()
+  return openSwaps(desk.facts, desk.now).map(({ shift, other }) => {
+    const ask = { eventId: desk.event.id, shiftId: shift.id, otherId: other.id }
+    const asked = shift.holderId === desk.me
+    return (
+      <Callout
+        key={shift.id}
+        tone="amber"
+        title={t("swaps")}
+        action={
+          <>
+            {actsFor(desk, other) && !asked ? (
+              <TellingButton
+                size="sm"
+                label={t(other.holderId === desk.me ? "agree" : "agreeFor")}
+                action={answerSwapAction}
+                input={{ ...ask, answer: "yes" }}
+              />
+            ) : null}
+            {actsFor(desk, other) || asked ? (
+              <TellingButton
+                size="sm"
+                label={t(asked ? "withdraw" : "decline")}
+                action={answerSwapAction}
+                input={{ ...ask, answer: "no" }}
+              />
+            ) : null}
+          </>
+        }
+      >
+        {named(desk, shift, locale)} ⇄ {named(desk, other, locale)}
+      </Callout>
+    )
+  })
+}
+
+export function DutyLeavePanel({ desk: { event, facts, leaders, nameOf, now } }: Props) {
+  const t = useTranslations("duty")
+  const locale = useLocale()
+  const day = (at: number): string => shortDay(fromMinutes(at), event.zone, locale)
+  const keeping = new Set([...facts.members.map(({ id }) => id), ...facts.shifts.map(({ holderId }) => holderId)])
+  const rows = facts.leave.flatMap(({ id, participationId, from, to }) =>
+    id && to > now
+      ? {
+          key: id,
+          cells: [
+            nameOf(participationId),
+            `${day(from)}–${day(to - 1)}`,
+            <ActionButton
+              key="end"
+              size="sm"
+              label={t("endLeave")}
+              about={nameOf(participationId)}
+              action={endDutyLeaveAction}
+              input={{ eventId: event.id, leaveId: id }}
+            />,
+          ],
+        }
+      : [],
+  )
+  return (
+    <Panel
+      title={t("leave")}
+      actions={
+        <TellingDialog
+          size="sm"
+          label={t("enterLeave")}
+          lead={t("leaveLead")}
+          submit={t("save")}
+          done={t("leaveDone")}
+          action={dutyLeaveAction}
+          fixed={{ eventId: event.id }}
+        >
+          <OwnerSelect
+            name="participationId"
+            required
+            label={t("person")}
+            empty=""
+            staff={leaders.filter(({ id }) => keeping.has(id))}
+          />
+          <FieldGroup least={200}>
+            {(["from", "to"] as const).map((end) => (
+              <TextField
+                key={end}
+                name={end}
+                label={t(`days.${end}`)}
+                type="date"
+                required
+                defaultValue={dayOf(fromMinutes(now), event.zone)}
+              />
+            ))}
+          </FieldGroup>
+        </TellingDialog>
+      }
+    >
+      <PlainTable label={t("leave")} empty={t("none")} columns={[t("person"), t("day"), t("endLeave")]} rows={rows} />
+    </Panel>
+  )
+}

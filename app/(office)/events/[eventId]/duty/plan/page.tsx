@@ -1,0 +1,154 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { TellingButton } from "@/components/notices/telling"
+import { FormDialog } from "@/components/ui/action-form"
+import { Button } from "@/components/ui/button"
+import { FactList } from "@/components/ui/fact-list"
+import { TextField } from "@/components/ui/field"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, Panel } from "@/components/ui/panel"
+import { TickGroups } from "@/components/ui/tick-groups"
+import type { DutyDesk } from "@/lib/duty/queries"
+import { dutyFor, rosterProposal } from "@/lib/duty/queries"
+import { rosterLines } from "@/lib/duty/rules/slots"
+import type { DutyRole, RosterWish } from "@/lib/duty/schema"
+import { DUTY_ROLES, rosterWish } from "@/lib/duty/schema"
+import { listed } from "@/lib/kernel/listed"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { runAside } from "@/lib/platform/aside"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { refuseTrouble } from "@/lib/platform/trouble"
+import { adoptRosterAction, dutyMembersAction } from "../actions"
+import { Ledgers, RosterTable } from "../tables"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("duty"))("plan") }
+}
+
+type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, unknown>> }
+
+const propose = runAside("lib/duty/queries", { rosterProposal })
+
+async function Proposal({ desk, wish }: { desk: DutyDesk; wish: RosterWish }) {
+  const { event, facts } = desk
+  const [t, refusals, proposal] = await Promise.all([
+    getTranslations("duty"),
+    getTranslations("refusals"),
+    propose(event, wish, clock.now()).catch(refuseTrouble),
+  ])
+  if (!proposal.ok)
+    return (
+      <Callout
+        tone="seal"
+        title={messageOfData(refusals, proposal.refusal.code, {
+          most: Number("most" in proposal.refusal && proposal.refusal.most),
+        })}
+      />
+    )
+  const { put, drop, after, seen } = proposal.value
+  const open = put.filter(({ holderId }) => !holderId).length
+  const proposed = new Set(put.map(({ id }) => id))
+  const replaced = drop.length + facts.shifts.filter(({ id }) => proposed.has(id)).length
+  return (
+    <>
+      <Callout
+        tone={open > 0 ? "amber" : "pine"}
+        title={t("proposed", { count: put.length, open, replaced })}
+        action={
+          put.length > 0 && (
+            <TellingButton
+              tone="primary"
+              label={t("adopt")}
+              goTo={`/events/${event.id}/duty`}
+              action={adoptRosterAction}
+              input={{ ...wish, seen, eventId: event.id }}
+            />
+          )
+        }
+      >
+        {t("rules", { hours: facts.restMinutes / 60 })} {put.some(({ provisional }) => provisional) && t("provisional")}
+      </Callout>
+      <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[3fr_2fr]">
+        <Panel title={t("proposal")}>
+          <RosterTable
+            desk={desk}
+            lines={rosterLines(after.shifts).filter(({ shifts }) =>
+              shifts.some((shift) => proposed.has(shift?.id ?? "")),
+            )}
+          />
+        </Panel>
+        <div className="flex min-w-0 flex-col gap-4">
+          <Ledgers desk={{ ...desk, facts: after }} />
+        </div>
+      </div>
+    </>
+  )
+}
+
+export default async function PlanDutyPage({ params, searchParams }: Props) {
+  const desk = await dutyFor(await requireActor(), (await params).eventId, clock.now())
+  if (!desk?.plans) notFound()
+  const [t, locale] = await Promise.all([getTranslations("duty"), currentLocale()])
+  const { event, facts, nameOf } = desk
+  const wish = rosterWish.safeParse(await searchParams).data
+  const given = wish ?? { from: event.startsOn, to: event.endsOn, leader: "08:00", staff: "08:00 20:00" }
+  const members = (role: DutyRole): string[] => facts.members.flatMap((one) => (one.role === role ? one.id : []))
+  const things = desk.leaders.map(({ id, name, groupName }) => ({
+    id,
+    name,
+    group: desk.staff.some((one) => one.id === id) ? groupName || "—" : t("ranked"),
+  }))
+  return (
+    <>
+      <PageHead title={t("plan")} lead={t("planLead")} />
+      <div className="flex flex-col gap-4">
+        <Panel
+          padded
+          title={t("members")}
+          actions={
+            <FormDialog
+              wide
+              size="sm"
+              label={t("chooseMembers")}
+              submit={t("save")}
+              action={dutyMembersAction}
+              fixed={{ eventId: event.id }}
+            >
+              {DUTY_ROLES.map((role) => (
+                <TickGroups key={role} name={role} legend={t(`roles.${role}`)} things={things} given={members(role)} />
+              ))}
+            </FormDialog>
+          }
+        >
+          <FactList
+            rows={DUTY_ROLES.map((role) => [
+              t(`roles.${role}`),
+              listed(members(role).map(nameOf), locale) || t("none"),
+            ])}
+          />
+        </Panel>
+        <form className="flex flex-wrap items-end gap-3">
+          {(["from", "to"] as const).map((end) => (
+            <TextField key={end} name={end} label={t(`days.${end}`)} type="date" required defaultValue={given[end]} />
+          ))}
+          {DUTY_ROLES.map((role) => (
+            <TextField
+              key={role}
+              name={role}
+              label={t("changesAt", { role: t(`roles.${role}`) })}
+              required
+              maxLength={40}
+              defaultValue={given[role]}
+            />
+          ))}
+          <Button type="submit" tone={wish ? "plain" : "primary"}>
+            {t("propose")}
+          </Button>
+        </form>
+        {wish ? <Proposal desk={desk} wish={wish} /> : null}
+      </div>
+    </>
+  )
+}

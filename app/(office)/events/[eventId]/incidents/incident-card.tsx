@@ -1,0 +1,147 @@
+import { useLocale, useTranslations } from "next-intl"
+import { TellingDialog } from "@/components/notices/telling"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { FactList } from "@/components/ui/fact-list"
+import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { Callout, Panel } from "@/components/ui/panel"
+import type { TroubleDesk } from "@/lib/incidents/queries"
+import { contingencyRows, courseRows, incidentCourse } from "@/lib/incidents/rules"
+import type { Contingency, IncidentRecord } from "@/lib/incidents/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
+import { worksOn } from "@/lib/tasks/rules/task"
+import { finishTaskAction } from "../tasks/actions"
+import { incidentEntryAction, reportIncidentAction } from "./actions"
+/** The button for one kind of trouble. Its dialog shows the first steps before anything has to be typed. */
+export function ReportButton({ desk, plan }: { desk: TroubleDesk; plan?: Contingency }) {
+  const t = useTranslations("incidents")
+  const title = plan?.title ?? t("other")
+  return (
+    <TellingDialog
+      tone="danger"
+      label={title}
+      about={t("report")}
+      submit={t(plan ? "start" : "report")}
+      done={t("reportedDone")}
+      action={reportIncidentAction}
+      fixed={{ eventId: desk.event.id, planId: plan?.id ?? null }}
+    >
+      {desk.openTitles.includes(title) ? <Callout tone="amber" title={t("openAlready")} /> : null}
+      {plan ? <FactList rows={contingencyRows(plan, desk.nameOf, t).slice(1)} /> : null}
+      <TextField name="place" label={t("place")} required maxLength={60} />
+      <TextAreaField name="text" label={t("what")} rows={2} maxLength={2000} />
+      <FieldGroup least={220}>
+        <TextField name="who" label={t("firsts.informed")} maxLength={40} defaultValue={desk.actor.name} />
+        <TextField name="at" label={t("atOrNow")} type="datetime-local" />
+      </FieldGroup>
+      <CheckField name="another" label={t("another")} />
+    </TellingDialog>
+  )
+}
+
+/** An incident with its times, its tasks and its log. */
+export function IncidentCard({ desk, incident }: { desk: TroubleDesk; incident: IncidentRecord }) {
+  const t = useTranslations("incidents")
+  const locale = useLocale()
+  const { id: eventId, zone } = desk.event
+  const { ended, reported, late, reportBy, began } = incidentCourse(incident, desk.now)
+  const tasks = incident.taskIds.flatMap((id) => desk.tasks.find((task) => task.id === id) ?? [])
+  return (
+    <Panel
+      padded
+      className={ended ? "" : "border-seal"}
+      title={`${incident.title} · ${incident.place}`}
+      aside={
+        <>
+          <Badge mark tone={ended ? "pine" : "seal"}>
+            {t(ended ? "kinds.ended" : "open")}
+          </Badge>{" "}
+          {reported && !late ? null : (
+            <Badge mark tone={late ? "seal" : "amber"}>
+              {t(late ? "reportLate" : "reportBy", { time: timeOf(fromMinutes(reportBy), zone) })}
+            </Badge>
+          )}
+        </>
+      }
+      actions={
+        <>
+          {(["handled", "reported", ended ? "lesson" : "ended"] as const).map((kind) => (
+            <FormDialog
+              key={kind}
+              size="sm"
+              label={t(`enter.${kind}`)}
+              about={incident.title}
+              submit={t("save")}
+              action={incidentEntryAction}
+              fixed={{ eventId, incidentId: incident.id, kind }}
+            >
+              <FieldGroup least={220}>
+                <TextField
+                  name="who"
+                  label={t(kind === "reported" ? "firsts.reported" : "who")}
+                  required
+                  maxLength={40}
+                  defaultValue={kind === "reported" ? "" : desk.actor.name}
+                />
+                <TextField name="at" label={t("atOrNow")} type="datetime-local" />
+              </FieldGroup>
+              <TextAreaField name="text" label={t("text")} required maxLength={2000} />
+              <TextField name="photo" label={t("photo")} type="file" accept="image/jpeg,image/png" />
+            </FormDialog>
+          ))}
+          <FileLink size="sm" href={`/api/events/${eventId}/documents/incidents?incident=${incident.id}`}>
+            {t("record")}
+          </FileLink>
+        </>
+      }
+    >
+      <div className="grid grid-cols-1 gap-x-8 gap-y-3 lg:grid-cols-2">
+        <div className="flex flex-col gap-1.5">
+          <FactList rows={courseRows(incident, desk.now, zone, t)} />
+          {tasks.map((task) => (
+            <p key={task.id} className="m-0 flex items-center gap-2 border-line-2 border-t pt-1.5">
+              <span className="min-w-0 flex-1">
+                {task.title}{" "}
+                <span className="whitespace-nowrap text-ink-2">{desk.nameOf(task.ownerId) || t("unset")}</span>
+              </span>
+              {task.status === "DONE" ? (
+                <Badge mark tone="pine">
+                  {t("stepDone")}
+                </Badge>
+              ) : (
+                (desk.edits || worksOn(task, desk.me)) && (
+                  <ActionButton
+                    size="sm"
+                    label={t("finishStep")}
+                    about={task.title}
+                    action={finishTaskAction}
+                    input={{ eventId, taskId: task.id, result: "" }}
+                  />
+                )
+              )}
+            </p>
+          ))}
+        </div>
+        <ol aria-label={t("log")} className="m-0 flex list-none flex-col gap-2 p-0">
+          {incident.entries.map((line) => (
+            <li key={line.id} className="whitespace-pre-line break-words border-line border-l-2 pl-3">
+              <span className="block text-[14px] text-ink-2">
+                {dayAndTime(fromMinutes(line.at), zone, locale)} · +{line.at - began}′ ·{" "}
+                <b>{t(`kinds.${line.kind}`)}</b> · {line.who}
+              </span>
+              {line.text}{" "}
+              {desk.withPhoto.has(line.id) ? (
+                <FileLink size="sm" href={`/api/events/${eventId}/files/${line.id}`}>
+                  {t("photo")}
+                </FileLink>
+              ) : null}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </Panel>
+  )
+}

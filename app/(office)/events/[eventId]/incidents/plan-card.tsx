@@ -1,0 +1,156 @@
+import { useLocale, useTranslations } from "next-intl"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { FormDialog } from "@/components/ui/action-form"
+import { FactList } from "@/components/ui/fact-list"
+import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { Panel } from "@/components/ui/panel"
+import type { TroubleDesk } from "@/lib/incidents/queries"
+import { contingencyRows } from "@/lib/incidents/rules"
+import type { Contingency } from "@/lib/incidents/schema"
+import { USUAL_REPORT_MINUTES } from "@/lib/incidents/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, momentLabel } from "@/lib/kernel/zoned"
+import { planNoteAction, saveContingencyAction } from "./actions"
+
+type Props = { desk: TroubleDesk; plan?: Contingency }
+
+export function PlanPeople({ desk, plan }: Props) {
+  const t = useTranslations("incidents")
+  return (
+    <FieldGroup>
+      <OwnerSelect
+        name="ownerId"
+        label={t("owner")}
+        empty={t("unset")}
+        staff={desk.staff}
+        defaultValue={plan?.ownerId ?? ""}
+      />
+      <OwnerSelect
+        name="backupId"
+        label={t("backup")}
+        empty={t("unset")}
+        staff={desk.staff}
+        defaultValue={plan?.backupId ?? ""}
+      />
+      <TextField
+        name="phone"
+        label={t("phone")}
+        maxLength={40}
+        defaultValue={plan?.phone ?? desk.event.settings.contactPhone}
+      />
+    </FieldGroup>
+  )
+}
+
+export function ContingencyForm({ desk, plan }: Props) {
+  const t = useTranslations("incidents")
+  return (
+    <FormDialog
+      size={plan && "sm"}
+      label={t(plan ? "revise" : "addPlan")}
+      about={plan?.title}
+      submit={t("save")}
+      action={saveContingencyAction}
+      fixed={{ eventId: desk.event.id, planId: plan?.id ?? null, version: plan?.version }}
+    >
+      <TextField name="title" label={t("kind")} required maxLength={40} defaultValue={plan?.title} />
+      <TextField name="trigger" label={t("trigger")} required maxLength={300} defaultValue={plan?.trigger} />
+      <TextAreaField
+        name="steps"
+        label={t("steps")}
+        hint={t("stepsHint")}
+        rows={6}
+        required
+        maxLength={3000}
+        defaultValue={plan?.steps.join("\n")}
+      />
+      <PlanPeople desk={desk} plan={plan} />
+      <FieldGroup least={200}>
+        <TextField
+          name="reportMinutes"
+          label={t("limitMinutes")}
+          type="number"
+          required
+          min={1}
+          max={1440}
+          defaultValue={plan?.reportMinutes ?? USUAL_REPORT_MINUTES}
+        />
+        <TextField name="drillOn" label={t("drillOn")} type="date" defaultValue={plan?.drillOn} />
+      </FieldGroup>
+      {plan ? <CheckField name="remove" label={t("removePlan")} /> : null}
+    </FormDialog>
+  )
+}
+
+/** A plan with its drills, comments and earlier versions. */
+export function ContingencyCard({ desk, plan }: Required<Props>) {
+  const t = useTranslations("incidents")
+  const locale = useLocale()
+  const { event } = desk
+  const note = {
+    size: "sm",
+    about: plan.title,
+    submit: t("save"),
+    action: planNoteAction,
+    fixed: { eventId: event.id, planId: plan.id },
+  } as const
+  const text = <TextAreaField name="text" label={t("text")} required maxLength={2000} />
+  const notes = desk.notes.filter(({ planId }) => planId === plan.id)
+  return (
+    <Panel
+      padded
+      title={plan.title}
+      aside={t("version", { number: plan.version })}
+      actions={
+        <>
+          {desk.reads ? (
+            <FormDialog {...note} label={t("comment")}>
+              {text}
+            </FormDialog>
+          ) : null}
+          {desk.edits ? (
+            <>
+              <FormDialog {...note} label={t("drill")}>
+                <TextField
+                  name="drilledOn"
+                  label={t("drillDay")}
+                  type="date"
+                  required
+                  defaultValue={dayOf(fromMinutes(desk.now), event.zone)}
+                />
+                {text}
+              </FormDialog>
+              <ContingencyForm desk={desk} plan={plan} />
+            </>
+          ) : null}
+        </>
+      }
+    >
+      <FactList
+        rows={[
+          ...contingencyRows(plan, desk.nameOf, t),
+          [t("notes.drill"), t("drills", { last: plan.drilledOn || "—", next: plan.drillOn || "—" })],
+        ]}
+      />
+      {notes.length > 0 ? (
+        <details className="mt-2 text-[14px]">
+          <summary className="py-1 text-blue">{t("history", { count: notes.length })}</summary>
+          {notes.map((one) => (
+            <p key={one.id} className="m-0 whitespace-pre-line break-words border-line-2 border-t py-1.5">
+              <span className="block text-ink-2">
+                {[
+                  t(`notes.${one.kind}`),
+                  t("version", { number: one.version }),
+                  one.authorName,
+                  momentLabel(one.at, event.zone, locale),
+                ].join(" · ")}
+              </span>
+              {one.text}
+            </p>
+          ))}
+        </details>
+      ) : null}
+    </Panel>
+  )
+}

@@ -1,0 +1,108 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { SelectField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, EmptyState } from "@/components/ui/panel"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { pick } from "@/lib/kernel/pick"
+import { resolveScope } from "@/lib/meetings/rules/resolve"
+import { requireActor } from "@/lib/platform/auth"
+import { currentLocale } from "@/lib/platform/i18n"
+import { runSheetFor } from "@/lib/run-sheet/queries/sheets"
+import { peopleOfSheet, templateForMeeting } from "@/lib/run-sheet/rules/edit"
+import { SCRIPT_FIELDS, shownSteps } from "@/lib/run-sheet/rules/fields"
+import { sheetLead } from "@/lib/run-sheet/rules/papers"
+import { RUN_PAPERS, SCRIPT_TEMPLATES } from "@/lib/run-sheet/schema/choices"
+import { staffChoices } from "@/lib/tasks/queries/staff"
+import { PageFindings } from "../../page-findings"
+import { draftRunSheetAction, editRunSheetAction } from "../actions"
+import { SheetBeside, SheetSteps } from "./sheet-parts"
+export async function generateMetadata() {
+  return { title: (await getTranslations("runSheet"))("steps") }
+}
+
+export default async function RunSheetPage({ params }: { params: Promise<MeetingInEvent> }) {
+  const actor = await requireActor()
+  const { eventId, meetingId } = await params
+  const { sheet, ground, edits, unpublished } = (await runSheetFor(actor, { eventId, meetingId })) ?? notFound()
+  const { meeting, plan, event } = ground
+  const [t, live, locale] = await Promise.all([getTranslations("runSheet"), getTranslations("live"), currentLocale()])
+  const head = { serif: true, title: meeting.title, lead: sheetLead(sheet, ground, live, locale) }
+  const draft = edits && (
+    <FormDialog
+      tone={sheet ? "plain" : "primary"}
+      label={t(sheet ? "draftAgain" : "draft")}
+      lead={t(sheet ? "draftAgainLead" : "lead")}
+      submit={t("draft")}
+      action={draftRunSheetAction}
+      fixed={{ eventId, meetingId, revision: sheet?.revision ?? null }}
+    >
+      <SelectField name="template" label={t("template")} defaultValue={templateForMeeting(meeting)}>
+        {optionsFor(SCRIPT_TEMPLATES, (one) => t(`templates.${one}`))}
+      </SelectField>
+    </FormDialog>
+  )
+  if (!sheet)
+    return (
+      <>
+        <PageHead {...head} />
+        <EmptyState title={t("none")} action={draft}>
+          {t("noneBody", { count: meeting.agenda.length })}
+        </EmptyState>
+      </>
+    )
+  const steps = shownSteps(sheet, ground)
+  const { leaders } = await staffChoices(eventId, [
+    ...peopleOfSheet(sheet),
+    ...resolveScope(meeting.scopes, plan.participants, ["CHAIR", "SPEAK", "SERVE"]),
+  ])
+  const editing = edits
+    ? {
+        sheet,
+        action: editRunSheetAction,
+        fixed: { eventId, meetingId, revision: sheet.revision },
+        shown: steps.map((step) => pick(step, ["id", "title"])),
+        people: leaders,
+        fields: SCRIPT_FIELDS,
+        early: event.settings.limits.crewEarlyMinutes,
+      }
+    : null
+  const papers = `/api/events/${eventId}/documents/run-sheet?meetingId=${meetingId}&paper=`
+  return (
+    <>
+      <PageHead
+        {...head}
+        actions={
+          <>
+            {draft}
+            {RUN_PAPERS.filter((paper) => paper !== "awards" || sheet.awards.length > 0).map((paper) => (
+              <FileLink key={paper} href={papers + paper}>
+                {live(`papers.${paper}`)}
+              </FileLink>
+            ))}
+            <FileLink href={`${papers}sheet&format=xlsx`}>Excel</FileLink>
+            {meeting.from === null || meeting.cancelled ? null : (
+              <LinkButton tone="primary" href={`/live/${eventId}/${meetingId}`}>
+                {t("openLive")}
+              </LinkButton>
+            )}
+          </>
+        }
+      />
+      {unpublished ? (
+        <div className="mb-4">
+          <Callout tone="amber" title={t("unpublished")} />
+        </div>
+      ) : null}
+      <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_360px]">
+        <SheetSteps steps={steps} ground={ground} editing={editing} />
+        <SheetBeside sheet={sheet} ground={ground} editing={editing} />
+      </div>
+      <PageFindings actor={actor} eventId={eventId} meetingId={meetingId} page="here" mendedAt={["runSheet"]} />
+    </>
+  )
+}

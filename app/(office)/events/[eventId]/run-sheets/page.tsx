@@ -1,0 +1,74 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
+import { PageHead } from "@/components/ui/page-head"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { eventFor } from "@/lib/events/queries/access"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { beginsTogether, kindRules } from "@/lib/meetings/schema/kinds"
+import { requireActor } from "@/lib/platform/auth"
+import { currentLocale } from "@/lib/platform/i18n"
+import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
+import { mayReadTasks } from "@/lib/tasks/policy"
+import { PageFindings } from "../page-findings"
+export async function generateMetadata() {
+  return { title: (await getTranslations("runSheet"))("title") }
+}
+
+export default async function RunSheetsPage({ params }: { params: Promise<{ eventId: string }> }) {
+  const actor = await requireActor()
+  const { event } = (await eventFor(actor, (await params).eventId)) ?? notFound()
+  const [t, live, locale, meetings] = await Promise.all([
+    getTranslations("runSheet"),
+    getTranslations("live"),
+    currentLocale(),
+    meetingsWithSheets(event.id),
+  ])
+  const reads = mayReadTasks(actor)
+  const isMain = (one: (typeof meetings)[number]) =>
+    one.runSheet !== null || (reads && kindRules(one.kind).quorum !== "none")
+  const parts = {
+    main: meetings.filter(isMain),
+    others: meetings.filter((one) => reads && !isMain(one) && beginsTogether(one.kind)),
+  }
+  return (
+    <>
+      <PageHead title={t("title")} lead={t("lead")} />
+      {parts.main.length + parts.others.length === 0 ? <EmptyState title={t("none")} /> : null}
+      {(["main", "others"] as const)
+        .filter((part) => parts[part].length > 0)
+        .map((part) => (
+          <Panel key={part} title={t(part)} className="mb-4">
+            <PlainTable
+              label={t(part)}
+              columns={[t("meeting"), live("time"), t("room"), live("title")]}
+              rows={parts[part].map(({ id, title, startsAt, room, runSheet }) => ({
+                key: id,
+                cells: [
+                  reads ? (
+                    <Link key="sheet" href={`/events/${event.id}/run-sheets/${id}`} className="text-blue">
+                      {title}
+                    </Link>
+                  ) : (
+                    title
+                  ),
+                  startsAt && dayAndTime(startsAt, event.zone, locale),
+                  room?.name,
+                  runSheet
+                    ? startsAt && (
+                        <LinkButton key="live" size="sm" href={`/live/${event.id}/${id}`}>
+                          {t("openLive")}
+                        </LinkButton>
+                      )
+                    : t("none"),
+                ],
+              }))}
+            />
+          </Panel>
+        ))}
+      <PageFindings actor={actor} eventId={event.id} page="here" mendedAt={["runSheet"]} />
+    </>
+  )
+}

@@ -1,0 +1,90 @@
+import { Choice, Fold, Line, Send } from "@/components/itinerary/form-parts"
+import type { OwnWords } from "@/components/itinerary/own-words"
+import { PostForm } from "@/components/itinerary/post-form"
+import { FactList } from "@/components/ui/fact-list"
+import { namedOptions } from "@/components/ui/field-group"
+import type { DutyDesk } from "@/lib/duty/queries"
+import { isAhead, openSwaps, swapChoices } from "@/lib/duty/rules/fit"
+import { dutyNow, handOverRows, handOverSeen } from "@/lib/duty/rules/on-duty"
+import { shiftTime } from "@/lib/duty/rules/slots"
+import type { Shift } from "@/lib/duty/schema"
+import { DUTY_ROLES } from "@/lib/duty/schema"
+import { wordsFor } from "@/lib/platform/messages"
+
+/** Swaps are offered for so many of the next shifts. */
+const SWAPPABLE = 8
+
+/** Somebody's shifts: taking over, the note for the next, and swaps. */
+export function OwnDuty({ desk, link, words }: { desk: DutyDesk; link: string; words: OwnWords }) {
+  const { facts, now, me, nameOf, event, incidents } = desk
+  const t = wordsFor(words.locale, "duty")
+  const form = { link, failed: words.t("postFailed") }
+  const named = (shift: Shift): string => `${nameOf(shift.holderId)} ${shiftTime(shift, event.zone, words.locale)}`
+  const own = facts.shifts.filter(
+    (shift) => shift.holderId === me && (isAhead(shift, now) || dutyNow(facts.shifts, shift.role, now).held === shift),
+  )
+  return (
+    <>
+      <FactList
+        rows={DUTY_ROLES.map((role) => [
+          t(`roles.${role}`),
+          nameOf(dutyNow(facts.shifts, role, now).held?.holderId) || t("nobodyNow"),
+        ])}
+      />
+      {openSwaps(facts, now)
+        .filter(({ shift, other }) => shift.holderId === me || other.holderId === me)
+        .map(({ shift, other }) => (
+          <PostForm
+            key={shift.id}
+            {...form}
+            name="answer-swap"
+            fields={{ shiftId: shift.id, otherId: other.id }}
+            className="rounded-md border border-amber bg-amber-soft p-3"
+          >
+            <Choice name="answer" label={`${t("swaps")} ${named(shift)} ⇄ ${named(other)}`}>
+              {other.holderId === me ? <option value="yes">{t("agree")}</option> : null}
+              <option value="no">{t(other.holderId === me ? "decline" : "withdraw")}</option>
+            </Choice>
+            <Send>{t("answer")}</Send>
+          </PostForm>
+        ))}
+      {own.map((shift, at) => {
+        const { held, due } = dutyNow(facts.shifts, shift.role, now)
+        const choices = at < SWAPPABLE ? swapChoices(facts, shift, now) : []
+        const fields = { shiftId: shift.id }
+        return (
+          <div key={shift.id} className="flex flex-col gap-2 border-line-2 border-t pt-2">
+            <h3 className="m-0 font-semibold text-[1em]">{shiftTime(shift, event.zone, words.locale)}</h3>
+            {due.includes(shift) ? (
+              <PostForm
+                {...form}
+                name="take-over"
+                fields={{ ...fields, seen: handOverSeen(held, incidents) }}
+                className="flex flex-col gap-2"
+              >
+                <FactList rows={handOverRows(held, incidents, t)} />
+                <Send>{t("takeOver")}</Send>
+              </PostForm>
+            ) : null}
+            {held === shift ? (
+              <PostForm {...form} name="shift-note" fields={fields}>
+                <Line name="note" label={t("note")} value={shift.note} required max={2000} />
+                <Send>{t("save")}</Send>
+              </PostForm>
+            ) : null}
+            {choices.length > 0 ? (
+              <Fold title={t("askSwap")}>
+                <PostForm {...form} name="ask-swap" fields={fields}>
+                  <Choice name="otherId" label={t("swapWith")}>
+                    {namedOptions(choices.map((one) => ({ id: one.id, name: named(one) })))}
+                  </Choice>
+                  <Send>{t("sendSwap")}</Send>
+                </PostForm>
+              </Fold>
+            ) : null}
+          </div>
+        )
+      })}
+    </>
+  )
+}

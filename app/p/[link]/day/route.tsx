@@ -1,0 +1,105 @@
+import type { ReactNode } from "react"
+import { Choice, Fold, Line, Send } from "@/components/itinerary/form-parts"
+import { PostForm } from "@/components/itinerary/post-form"
+import { AnswerMessage } from "@/components/itinerary/said"
+import { FactList } from "@/components/ui/fact-list"
+import { namedOptions } from "@/components/ui/field-group"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { dutyFor } from "@/lib/duty/queries"
+import { troubleOf } from "@/lib/incidents/queries"
+import { contingencyRows } from "@/lib/incidents/rules"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { baseUrl } from "@/lib/platform/base-url"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
+import { crashPage, gonePage, htmlPage } from "../document"
+import { ownWords } from "../words"
+import { OwnDuty } from "./own-duty"
+
+const LINK = "inline-flex min-h-9 items-center text-blue"
+
+const Part = ({ id, title, children }: { id: string; title: string; children: ReactNode }) => (
+  <section id={id} className="flex flex-col gap-2 border-line border-t px-4 py-3">
+    <h2 className="m-0 font-bold text-[1.1em]">{title}</h2>
+    {children}
+  </section>
+)
+
+async function dayPage(link: string, search: URLSearchParams): Promise<Response> {
+  const delegate = await delegateByToken(link)
+  const desk = delegate && (await dutyFor(delegate, delegate.eventId, clock.now()))
+  if (!desk) return gonePage()
+  const [words, meetings, { plans }] = await Promise.all([
+    ownWords(),
+    meetingsWithSheets(desk.event.id),
+    troubleOf(desk.event.id),
+  ])
+  const { locale } = words
+  const t = wordsFor(locale, "incidents")
+  const called = meetings.flatMap(({ id, title, startsAt, runSheet }) =>
+    runSheet && startsAt ? (
+      <a key={id} href={`/p/${link}/live/${id}`} className={LINK}>
+        {dayAndTime(startsAt, desk.event.zone, locale)} {title}
+      </a>
+    ) : (
+      []
+    ),
+  )
+  return htmlPage(
+    { title: words.t("onTheDay"), link },
+    <>
+      <p className="m-0 flex justify-between px-4 pt-3">
+        <a href={`/p/${link}`} className={LINK}>
+          ← {words.t("noticeBack")}
+        </a>
+        <a href="#incidents" className={LINK}>
+          {t("report")}
+        </a>
+      </p>
+      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
+      <h1 className="m-0 px-4 py-2 font-bold text-[1.3em]">{words.t("onTheDay")}</h1>
+      {called.length > 0 ? (
+        <Part id="live" title={wordsFor(locale, "live")("title")}>
+          {called}
+        </Part>
+      ) : null}
+      <Part id="duty" title={wordsFor(locale, "duty")("mine")}>
+        <OwnDuty desk={desk} link={link} words={words} />
+        <a href={`webcal://${new URL(baseUrl()).host}/p/${link}/duty.ics`} className={LINK}>
+          {words.t("subscribe")}
+        </a>
+      </Part>
+      <Part id="incidents" title={t("title")}>
+        {desk.incidents.map(({ id, title, place }) => (
+          <p key={id} className="m-0 text-seal">
+            ● {t("open")} · {title} · {place}
+          </p>
+        ))}
+        <PostForm link={link} failed={words.t("postFailed")} name="report-incident" fields={{}}>
+          <Choice name="planId" label={t("kind")}>
+            {namedOptions([...plans.map(({ id, title }) => ({ id, name: title })), { id: "other", name: t("other") }])}
+          </Choice>
+          <Line name="place" label={t("place")} value="" required max={60} />
+          <Line name="text" label={t("what")} value="" max={2000} />
+          <label className="flex min-h-11 items-center gap-2">
+            <input type="checkbox" name="another" />
+            {t("another")}
+          </label>
+          <Send>{t("report")}</Send>
+        </PostForm>
+        {plans.map((plan) => (
+          <Fold key={plan.id} title={plan.title}>
+            <FactList rows={contingencyRows(plan, desk.nameOf, t)} />
+          </Fold>
+        ))}
+      </Part>
+    </>,
+  )
+}
+
+/** Run sheets, duty and incidents for those who work at the event and have no account. */
+export const GET = route({}, async (request: Request, { params }: { params: Promise<{ link: string }> }) =>
+  dayPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
+)

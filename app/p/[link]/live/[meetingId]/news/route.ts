@@ -1,0 +1,15 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { jsonAnswer } from "@/lib/platform/json-answer"
+import { route } from "@/lib/platform/route"
+import { liveNews } from "@/lib/run-sheet/queries/live"
+export const GET = route(
+  {},
+  async (request: Request, { params }: { params: Promise<{ link: string; meetingId: string }> }) => {
+    const { link, meetingId } = await params
+    const delegate = await delegateByToken(link, { polled: true })
+    const news =
+      delegate &&
+      (await liveNews(delegate, { eventId: delegate.eventId, meetingId }, new URL(request.url).searchParams))
+    return jsonAnswer(news, news ? 200 : 404)
+  },
+)

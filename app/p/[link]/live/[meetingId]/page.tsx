@@ -1,0 +1,33 @@
+import { notFound } from "next/navigation"
+import { NextIntlClientProvider } from "next-intl"
+import { getMessages, getTranslations } from "next-intl/server"
+import { LiveView } from "@/components/run-sheet/live-view"
+import { pick } from "@/lib/kernel/pick"
+import { liveNews } from "@/lib/run-sheet/queries/live"
+import { requireDelegate } from "../../who"
+export async function generateMetadata() {
+  return { title: (await getTranslations("live"))("title") }
+}
+
+/** A running meeting on the phone of somebody who works at it. */
+export default async function OwnLivePage({ params }: { params: Promise<{ link: string; meetingId: string }> }) {
+  const { link, meetingId } = await params
+  const delegate = await requireDelegate(link)
+  const {
+    sheet,
+    marks = [],
+    ...news
+  } = (await liveNews(delegate, { eventId: delegate.eventId, meetingId })) ?? notFound()
+  return (
+    <NextIntlClientProvider messages={pick(await getMessages(), ["live", "shell"])}>
+      <LiveView
+        wide={false}
+        calls={false}
+        address={`/p/${link}/live/${meetingId}/news`}
+        first={{ ...news, marks, sheet: sheet ?? notFound() }}
+        me={delegate.participationId}
+        links={{ back: `/p/${link}/day`, incidents: `/p/${link}/day#incidents` }}
+      />
+    </NextIntlClientProvider>
+  )
+}

@@ -1,0 +1,38 @@
+"use client"
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import type { ComponentProps } from "react"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { useToast } from "@/components/ui/toasts"
+import { useList } from "@/components/ui/use-list"
+
+type Told = { readonly toCall: readonly string[] }
+
+/** Says whom no mail has reached. That stays until it is closed. */
+function useToCall(): (told: Told) => void {
+  const t = useTranslations("shell")
+  const tell = useToast()
+  const list = useList()
+  return ({ toCall }) => {
+    if (toCall.length > 0) tell(t("toCall", { names: list(toCall) }), "refused")
+  }
+}
+
+/** A FormDialog for a change that people are told of. */
+export function TellingDialog<I, T extends Told>(props: ComponentProps<typeof FormDialog<I, T>>) {
+  return <FormDialog {...props} onDone={useToCall()} />
+}
+
+/** The same for an ActionButton. `goTo`: the page to open afterwards. */
+export function TellingButton<I, T extends Told>({
+  goTo,
+  ...props
+}: ComponentProps<typeof ActionButton<I, T>> & { goTo?: string }) {
+  const toCall = useToCall()
+  const router = useRouter()
+  const finish = (told: T) => {
+    toCall(told)
+    if (goTo) router.replace(goTo)
+  }
+  return <ActionButton {...props} onDone={finish} />
+}

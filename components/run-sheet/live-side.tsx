@@ -1,0 +1,184 @@
+"use client"
+import { useTranslations } from "next-intl"
+import type { FormEvent, ReactNode } from "react"
+import { useState } from "react"
+import { Badge } from "@/components/ui/badge"
+import { Button } from "@/components/ui/button"
+import { classNames } from "@/components/ui/class-names"
+import { Dialog } from "@/components/ui/dialog"
+import { CheckField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { useList } from "@/components/ui/use-list"
+import { cuesAhead, FINISHED, followerName, NOT_BEGUN, SETTLE, slackOf } from "@/lib/run-sheet/rules/run"
+import type { FollowedRun } from "./use-live-run"
+
+type Props = { run: FollowedRun }
+
+const Box = ({ title, blue, children }: { title: string; blue?: boolean; children: ReactNode }) => (
+  <section
+    className={classNames("rounded-lg border px-4 py-2.5", blue ? "border-blue bg-blue-soft" : "border-line bg-white")}
+  >
+    <h2 className={classNames("m-0 font-semibold text-[15px]", blue ? "text-blue" : "text-ink-2")}>{title}</h2>
+    {children}
+  </section>
+)
+
+/** My next cue with its countdown. Whoever calls the steps and has none sees the next of anybody. */
+export function NextCue({ run, me, calls }: Props & { me: string; calls: boolean }) {
+  const t = useTranslations("live")
+  const own = cuesAhead(run.clock, me)
+  const [cue, then] = own.length === 0 && calls ? cuesAhead(run.clock, null) : own
+  if (!cue) return null
+  const count = Math.max(0, Math.ceil((cue.at - run.now) / 60_000))
+  return (
+    <Box blue title={t(own.length > 0 ? "myCue" : "nextCue")}>
+      <p className="m-0 font-bold text-[40px] text-blue leading-tight">
+        {count > 120 ? run.time(cue.at) : t(cue.waits && count === 0 ? "standBy" : "inMinutes", { count })}
+      </p>
+      <p className="m-0 font-bold text-[24px] leading-snug">{cue.text}</p>
+      <p className="m-0">{cue.name || t("nobody")}</p>
+      {then ? (
+        <p className="m-0 text-[15px] text-ink-2">
+          {run.time(then.at)} {then.text}
+        </p>
+      ) : null}
+    </Box>
+  )
+}
+
+/** What waits for the end: all that the delay touches, and the tightest of the rest. */
+export function DelayEffects({ run, calls }: Props & { calls: boolean }) {
+  const t = useTranslations("live")
+  const shell = useTranslations("shell")
+  const list = useList()
+  const { end, told, currentId } = run.clock
+  const late = Math.floor(end / 60_000) - run.sheet.to
+  const waits = run.pending.some(({ kind }) => kind === "told")
+  return (
+    <Box title={t("effects")}>
+      <p className={classNames("m-0 font-bold text-[24px]", late > 0 && "text-seal")}>
+        {t(late > 0 ? "endsLate" : "endsInTime", { time: run.time(end) })}
+      </p>
+      {run.sheet.followers
+        .filter((one, at) => at < 3 || slackOf(one, end) < 0)
+        .map((one) => {
+          const count = slackOf(one, end)
+          return (
+            <p
+              key={`${one.title} ${one.at}`}
+              className="m-0 flex items-center gap-2 border-line-2 border-t py-1 text-[16px]"
+            >
+              <span className="min-w-0 flex-1 leading-snug">{followerName(one, t)}</span>
+              <b>{run.time(one.at * 60_000)}</b>
+              <Badge mark tone={count < 0 ? "seal" : count < 10 ? "amber" : "pine"}>
+                {t(count < 0 ? "short" : "spare", { count: Math.abs(count) })}
+              </Badge>
+            </p>
+          )
+        })}
+      {told ? (
+        <p role="status" className="m-0 text-[15px] text-ink-2">
+          {waits ? t("telling") : t("told", { time: run.time(told.at), count: told.minutes })}
+        </p>
+      ) : null}
+      {told && run.toCall?.length ? (
+        <p className="m-0 text-[15px] text-seal">{shell("toCall", { names: list(run.toCall) })}</p>
+      ) : null}
+      {calls && Math.max(0, late) !== (told?.minutes ?? 0) && late <= 600 ? (
+        <Button className="mt-1 w-full" onClick={() => run.press("told", currentId, Math.max(0, late))}>
+          {t("tell")}
+        </Button>
+      ) : null}
+    </Box>
+  )
+}
+
+export function CrewInPlace({ run }: Props) {
+  const t = useTranslations("live")
+  if (run.sheet.crew.length === 0) return null
+  return (
+    <Box title={t("inPlace")}>
+      <ul className="m-0 grid list-none grid-cols-2 gap-x-3 p-0">
+        {run.sheet.crew.map(({ post, name }) => (
+          <li key={post}>
+            <span className="text-ink-2">{t(`posts.${post}`)}</span> <b className="inline-block">{name}</b>
+          </li>
+        ))}
+      </ul>
+    </Box>
+  )
+}
+
+function AdjustDialog({ run, onClose }: Props & { onClose: () => void }) {
+  const t = useTranslations("live")
+  const { done, minutes, currentId } = run.clock
+  const [steps] = useState(() =>
+    run.sheet.steps
+      .filter(({ id }) => done.every(({ step }) => step.id !== id))
+      .map((step) => ({ ...step, minutes: minutes.get(step.id) ?? step.minutes })),
+  )
+  const save = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    const form = new FormData(event.currentTarget)
+    for (const step of steps)
+      if (Number(form.get(step.id)) !== step.minutes) run.press("adjust", step.id, Number(form.get(step.id)))
+    if (form.has("reset")) run.press("reset", currentId)
+    onClose()
+  }
+  return (
+    <Dialog open onClose={onClose} title={t("adjust")} lead={t("adjustLead")}>
+      <form onSubmit={save} className="flex flex-col gap-3">
+        <FieldGroup least={220}>
+          {steps.map((step) => (
+            <TextField
+              key={step.id}
+              name={step.id}
+              label={step.title}
+              type="number"
+              required
+              min={0}
+              max={600}
+              defaultValue={step.minutes}
+            />
+          ))}
+        </FieldGroup>
+        {currentId === NOT_BEGUN ? null : <CheckField name="reset" label={t("reset")} />}
+        <Button type="submit" tone="primary">
+          {t("save")}
+        </Button>
+      </form>
+    </Dialog>
+  )
+}
+
+/** 下一项, and the smaller buttons of whoever calls the steps. */
+export function CallButtons({ run }: Props) {
+  const t = useTranslations("live")
+  const [adjusting, setAdjusting] = useState(false)
+  const { current, coming, currentId, paused } = run.clock
+  const waits = currentId === FINISHED || (current !== undefined && run.now - current.from < SETTLE)
+  return (
+    <div className="fixed inset-x-0 bottom-0 z-10 grid grid-cols-3 gap-2 bg-paper p-2 lg:sticky lg:mt-auto lg:px-0">
+      {/* Not disabled: it would lose the focus, and the next press of the space bar with it. */}
+      <button
+        type="button"
+        aria-disabled={waits}
+        onClick={() => waits || run.press("next", currentId)}
+        className="col-span-3 flex min-h-16 items-center justify-center gap-3 rounded-lg border-0 bg-seal px-3 text-white aria-disabled:bg-ink-2 lg:min-h-20"
+      >
+        <b className="whitespace-nowrap text-[32px]">
+          {t(currentId === NOT_BEGUN ? "begin" : coming[0] ? "next" : "finish")}
+        </b>{" "}
+        <span className="truncate">{coming[0]?.step.title}</span>
+      </button>
+      <Button disabled={currentId === NOT_BEGUN} onClick={() => run.press("back", currentId)}>
+        {t("back")}
+      </Button>
+      <Button disabled={!current} onClick={() => run.press(paused ? "resume" : "pause", currentId)}>
+        {t(paused ? "resume" : "pause")}
+      </Button>
+      <Button onClick={() => setAdjusting(true)}>{t("adjust")}</Button>
+      {adjusting ? <AdjustDialog run={run} onClose={() => setAdjusting(false)} /> : null}
+    </div>
+  )
+}

@@ -1,0 +1,131 @@
+import { feedAfter } from "@/lib/attendance/queries/log"
+import { currentRoll } from "@/lib/attendance/queries/roll"
+import { withFeed } from "@/lib/attendance/rules/feed"
+import { headTally, linesAt, memberLines, rollLines } from "@/lib/attendance/rules/tally"
+import type { RegisterCopy } from "@/lib/attendance/schema/register"
+import type { EventHead } from "@/lib/events/schema"
+import { latestPublished } from "@/lib/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/itineraries/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Interval } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { itemsOf } from "@/lib/kernel/listed"
+import { pick } from "@/lib/kernel/pick"
+import { oncePer, Recent } from "@/lib/kernel/recent"
+import { dayOf } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
+import { liveSheetOf, marksOf } from "@/lib/run-sheet/queries/live"
+import { FINISHED, runClock, slackOf } from "@/lib/run-sheet/rules/run"
+import type { BoardMeeting, CommandNews } from "../schema"
+
+/** Minutes before a meeting from which its key people are looked for, and after its planned end for which it may still run. */
+const GATHERING = 60
+const LONGEST_OVERRUN = 360
+
+type Planned = PlanSnapshot["meetings"][number] & Interval
+
+async function runOf(eventId: string, { id: meetingId }: Planned, now: Date) {
+  const live = await liveSheetOf({ eventId, meetingId }, now)
+  const run = live && runClock(live.sheet, (await marksOf(meetingId)).marks, now.getTime())
+  return live && run && { ...run, followers: live.sheet.followers }
+}
+
+const copies = new Recent<RegisterCopy | null>(48)
+
+async function doorOfMeeting(
+  eventId: string,
+  plan: PlanSnapshot,
+  meeting: Planned,
+  now: Date,
+): Promise<CommandNews["doors"]> {
+  const { id, title } = meeting
+  const shared = await currentRoll({ eventId, meetingId: id }, now)
+  if (!shared || shared.roll.endedAt !== null) return []
+  const before = copies.get(id) ?? null
+  const copy = withFeed(before, await feedAfter(shared, before ?? { stamp: "", after: 0 }))
+  if (!copy) return []
+  const lines = linesOf(copy)
+  copies.set(id, copy)
+  const onStage =
+    plan.seating.find(({ meetingId }) => meetingId === id)?.seats.filter(({ seatId }) => seatId.startsWith("stage/")) ??
+    []
+  const key = new Set([...meeting.chair, ...meeting.speak, ...onStage.map(({ participationId }) => participationId)])
+  const speakers = new Set(meeting.agenda.flatMap(({ speaker }) => itemsOf(speaker)))
+  const missing = [...linesAt(lines, "missing"), ...linesAt(lines, "out")].flatMap(({ person }) =>
+    person.expected && (key.has(person.id) || speakers.has(person.name)) ? person.name : [],
+  )
+  const { inside, due } = headTally(memberLines(lines), copy.roll.inOffice)
+  return [{ id, title, inside, due, missing }]
+}
+
+const linesOf = oncePer(({ roll, entries }: RegisterCopy) => rollLines(roll, entries))
+
+/** What is on now and next in each room, on this day or else the next one with meetings. Callers check permissions. */
+export async function roomsNow(
+  { id: eventId, zone }: EventHead,
+  now: Date,
+): Promise<Pick<CommandNews, "published" | "rooms" | "doors">> {
+  const minute = toMinutes(now)
+  const [latest, registers, called] = await Promise.all([
+    latestPublished(db(), eventId),
+    db().register.findMany({ where: { eventId }, select: { meetingId: true, endedAt: true } }),
+    db().runSheet.findMany({ where: { meeting: { eventId }, marks: { some: {} } }, select: { meetingId: true } }),
+  ])
+  if (!latest) return { published: false, rooms: [], doors: [] }
+  const plan = latest.snapshot
+  const timed = plan.meetings
+    .flatMap((one) =>
+      one.startsAt && one.endsAt && !one.cancelled
+        ? { ...one, from: toMinutes(new Date(one.startsAt)), to: toMinutes(new Date(one.endsAt)) }
+        : [],
+    )
+    .sort((a, b) => a.from - b.from)
+  const near = timed.filter(({ from, to }) => from - GATHERING <= minute && minute < to + LONGEST_OVERRUN)
+  const runs = new Map(
+    await Promise.all(
+      near
+        .filter(({ id }) => called.some(({ meetingId }) => meetingId === id))
+        .map(async (one) => [one.id, await runOf(eventId, one, now)] as const),
+    ),
+  )
+  const closed = new Map(registers.map(({ meetingId, endedAt }) => [meetingId, endedAt !== null]))
+  // A sheet that was run through before the meeting's time was a rehearsal.
+  const isOver = ({ id, from, to }: Planned): boolean => {
+    const run = runs.get(id)
+    return (
+      closed.get(id) ||
+      (run?.current ? false : to <= minute || (run?.currentId === FINISHED && run.end > from * 60_000))
+    )
+  }
+  const left = timed.filter((one) => !isOver(one))
+  const lastDay = dayOf(fromMinutes(Math.max(minute, left[0]?.from ?? 0)), zone)
+  const shown = (one: Planned | undefined): BoardMeeting | undefined => {
+    if (!one) return undefined
+    const run = runs.get(one.id)
+    const delays = [...runs.values()].flatMap(
+      (other) =>
+        other?.followers.flatMap((follower) =>
+          other.begun.length > 0 && follower.meetingIds.includes(one.id) ? -slackOf(follower, other.end) : [],
+        ) ?? [],
+    )
+    return {
+      ...pick(one, ["id", "title", "from", "to"]),
+      delayed: Math.max(0, ...delays),
+      run: run?.current && { step: run.current.step.title, end: toMinutes(new Date(run.end)) },
+    }
+  }
+  const rooms = [...groupedBy(left, ({ roomId }) => roomId)].flatMap(([id, meetings]) => {
+    if (dayOf(fromMinutes(meetings[0]?.from ?? 0), zone) > lastDay) return []
+    const current = meetings.find((one) => runs.get(one.id)?.current) ?? meetings.find(({ from }) => from <= minute)
+    return {
+      id: id ?? "",
+      name: plan.rooms.find((room) => room.id === id)?.name ?? "",
+      current: shown(current),
+      next: shown(meetings.find((one) => one !== current)),
+    }
+  })
+  const doors = await Promise.all(
+    near.filter((one) => !isOver(one) && closed.has(one.id)).map((one) => doorOfMeeting(eventId, plan, one, now)),
+  )
+  return { published: true, rooms, doors: doors.flat() }
+}

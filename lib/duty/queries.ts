@@ -1,0 +1,141 @@
+import { z } from "zod"
+import { eventFor } from "@/lib/events/queries/access"
+import { eventDays } from "@/lib/events/rules/event-days"
+import type { EventHead } from "@/lib/events/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { presenceOf } from "@/lib/presence/queries/presence"
+import { absentOf } from "@/lib/presence/rules/at-meeting"
+import { mayPlanTasks, mayReadTasks } from "@/lib/tasks/policy"
+import { eventOfHelper, ownPlaceIn, staffChoices } from "@/lib/tasks/queries/staff"
+import { proposeRoster } from "./rules/propose"
+import type { DutyCalendar } from "./rules/slots"
+import { slotOf } from "./rules/slots"
+import type { DutyFacts, RosterWish, Shift } from "./schema"
+import { DUTY_ROLES } from "./schema"
+
+const roleOf = z.enum(DUTY_ROLES).parse
+
+export const dutyCalendar = async ({ zone }: EventHead, tx?: Tx): Promise<DutyCalendar> => ({
+  zone,
+  ownDays: (await officeSettingsOf(tx)).ownDays,
+})
+
+async function readShifts(event: EventHead, where: Prisma.DutyShiftWhereInput, tx: Tx): Promise<Shift[]> {
+  const rows = await tx.dutyShift.findMany({
+    where,
+    omit: { eventId: true },
+    orderBy: [{ startsAt: "asc" }, { role: "asc" }],
+  })
+  if (rows.length === 0) return []
+  const calendar = await dutyCalendar(event, tx)
+  return rows.map(({ startsAt, endsAt, takenAt, role, ...row }) => ({
+    ...row,
+    ...slotOf({ from: toMinutes(startsAt), to: toMinutes(endsAt) }, calendar),
+    role: roleOf(role),
+    takenAt: takenAt && toMinutes(takenAt),
+  }))
+}
+
+/** The shifts of an event, earliest first. Callers check permissions. */
+export const shiftsOf = (event: EventHead, tx: Tx = db()): Promise<Shift[]> =>
+  readShifts(event, { eventId: event.id }, tx)
+
+/** Approved leave from the event, for each half of its days. Leave from a single meeting is no leave from duty. */
+async function leaveFromEvent(event: EventHead, ids: readonly string[], tx: Tx): Promise<DutyFacts["leave"]> {
+  const presence = await presenceOf(event.id, tx)
+  const halves = eventDays(event).flatMap(({ from, to }) => [
+    { from, to: from + DAY / 2 },
+    { from: from + DAY / 2, to },
+  ])
+  return halves.flatMap((half) =>
+    absentOf(ids, presence, { meetingId: "", startsAt: fromMinutes(half.from) }).map(({ participationId }) => ({
+      ...half,
+      id: null,
+      participationId,
+    })),
+  )
+}
+
+/** The roster of an event with all that its rules need. Callers check permissions. */
+export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<DutyFacts> {
+  const restMinutes = event.settings.limits.dutyRestHours * 60
+  const [shifts, pool] = await Promise.all([
+    shiftsOf(event, tx),
+    tx.dutyMember.findMany({ where: { participation: { eventId: event.id } }, orderBy: { participationId: "asc" } }),
+  ])
+  const ids = [
+    ...new Set([
+      ...pool.map(({ participationId }) => participationId),
+      ...shifts.flatMap(({ holderId }) => holderId ?? []),
+    ]),
+  ]
+  if (ids.length === 0) return { shifts, elsewhere: [], members: [], leave: [], restMinutes }
+  const places = await tx.$queryRaw<{ id: string; here: string; since: Date | null; role: string | null }[]>`
+    SELECT other.id, own.id AS here, member.since, member.role FROM "Participation" own JOIN "Participation" other USING ("personId")
+    LEFT JOIN "DutyMember" member ON member."participationId" = other.id WHERE own.id = ANY(${ids}) ORDER BY member.since`
+  const here = new Map(places.map((place) => [place.id, place.here]))
+  const [others, leave, fromEvent] = await Promise.all([
+    readShifts(event, { eventId: { not: event.id }, holderId: { in: [...here.keys()] } }, tx),
+    tx.dutyLeave.findMany({ where: { participationId: { in: ids } }, orderBy: { startsAt: "asc" } }),
+    leaveFromEvent(event, ids, tx),
+  ])
+  return {
+    shifts,
+    restMinutes,
+    elsewhere: others.map((shift) => ({ ...shift, note: "", holderId: here.get(shift.holderId ?? "") ?? null })),
+    members: pool.map(({ participationId: id, role }) => {
+      const since = places.find((place) => place.here === id && place.role === role)?.since
+      return { id, role: roleOf(role), since: since ? toMinutes(since) : null }
+    }),
+    leave: [
+      ...leave.map(({ startsAt, endsAt, ...row }) => ({ ...row, from: toMinutes(startsAt), to: toMinutes(endsAt) })),
+      ...fromEvent,
+    ],
+  }
+}
+
+/** What is handed over with a shift. Callers check permissions. */
+export const openIncidentsOf = (eventId: string, tx: Tx = db()) =>
+  tx.incident.findMany({
+    where: { eventId, entries: { none: { kind: "ended" } } },
+    select: { id: true, title: true, place: true },
+    orderBy: { id: "asc" },
+  })
+
+/** The roster for a user, or for somebody who works there and has a link. `me`: their participation id. Null when they may not see it. */
+export async function dutyFor(actor: Actor, eventId: string, now: Date) {
+  const access = await eventFor(actor, eventId)
+  const event = actor.kind === "delegate" ? await eventOfHelper(actor) : mayReadTasks(actor) && access?.event
+  if (!event) return null
+  const [facts, incidents, me] = await Promise.all([
+    dutyFactsOf(event),
+    openIncidentsOf(event.id),
+    ownPlaceIn(actor, event.id),
+  ])
+  const people = await staffChoices(event.id, [
+    ...facts.shifts.map(({ holderId }) => holderId),
+    ...facts.members.map(({ id }) => id),
+  ])
+  const membership = access?.membership ?? null
+  return {
+    ...people,
+    event,
+    membership,
+    facts,
+    incidents,
+    me,
+    now: toMinutes(now),
+    plans: mayPlanTasks(actor, membership),
+  }
+}
+export type DutyDesk = NonNullable<Awaited<ReturnType<typeof dutyFor>>>
+
+/** `proposeRoster` for an event as it stands. Callers check permissions. */
+export const rosterProposal = async (event: EventHead, wish: RosterWish, now: Date, tx?: Tx) =>
+  proposeRoster(await dutyFactsOf(event, tx), wish, await dutyCalendar(event, tx), toMinutes(now))

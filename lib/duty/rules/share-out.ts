@@ -1,0 +1,81 @@
+import { drawn, nextState } from "@/lib/kernel/random"
+import type { Burdens, DutyFacts, DutyRole, Shift } from "../schema"
+import { BURDENS } from "../schema"
+import { burdensOf, dutyLedger, spreadOf } from "./fairness"
+import { hindranceBetween, isOffDuty, shiftsHeldBy } from "./fit"
+
+const WEIGHTS: Burdens = { all: 4, weekend: 4, holiday: 4, night: 1 }
+/** The search looks whether it is done after each round of tries. */
+const ROUNDS = 300
+const TRIES = 2000
+
+type Keeper = { readonly id: string; readonly counts: Burdens; readonly shifts: Set<Shift> }
+type Turn = { readonly shift: Shift; readonly adds: Burdens; keeper?: Keeper }
+
+/** By how much the weighted sum of squared counts grows when somebody gets one turn and gives another. The sum is least when all are level. */
+function growth({ counts }: Keeper, gets?: Turn, gives?: Turn): number {
+  let sum = 0
+  for (const burden of BURDENS) {
+    const more = (gets?.adds[burden] ?? 0) - (gives?.adds[burden] ?? 0)
+    sum += WEIGHTS[burden] * more * (2 * counts[burden] + more)
+  }
+  return sum
+}
+
+function give(turn: Turn, keeper: Keeper | undefined): void {
+  for (const burden of BURDENS) {
+    if (turn.keeper) turn.keeper.counts[burden] -= turn.adds[burden]
+    if (keeper) keeper.counts[burden] += turn.adds[burden]
+  }
+  turn.keeper?.shifts.delete(turn.shift)
+  keeper?.shifts.add(turn.shift)
+  turn.keeper = keeper
+}
+
+/**
+ * Gives new shifts to the members of a role: first in turn, then by moves and swaps that never make it less fair, until no two
+ * people differ by more than one in any burden. No rule is ever broken; a shift for which nobody was found has no holder. The same
+ * facts give the same roster.
+ */
+export function shareOutShifts(facts: DutyFacts, role: DutyRole, open: readonly Shift[]): Shift[] {
+  const keepers = [...dutyLedger(facts, role)].map(
+    ([id, counts]): Keeper => ({ id, counts, shifts: new Set(shiftsHeldBy(facts, id)) }),
+  )
+  const turns = open.map((shift): Turn => ({ shift, adds: burdensOf([shift]) }))
+  const fits = ({ id, shifts }: Keeper, { shift }: Turn, gives?: Turn): boolean => {
+    for (const other of shifts)
+      if (other !== gives?.shift && hindranceBetween(shift, other, facts.restMinutes)) return false
+    return !isOffDuty(facts, id, shift)
+  }
+  // Of equals, whoever has waited longest comes first.
+  const queue = new Set(keepers)
+  for (const turn of turns) {
+    const keeper = [...queue].sort((a, b) => growth(a, turn) - growth(b, turn)).find((one) => fits(one, turn))
+    give(turn, keeper)
+    if (keeper && queue.delete(keeper)) queue.add(keeper)
+  }
+
+  let state = 1
+  const any = <T>(all: readonly T[]): T | undefined => {
+    state = nextState(state)
+    return all[Math.floor(drawn(state) * all.length)]
+  }
+  const tryMove = (turn: Turn | undefined, to: Keeper | undefined, back?: Turn): void => {
+    if (!turn || !to || turn.keeper === to) return
+    const from = turn.keeper
+    if (from && growth(from, back, turn) + growth(to, turn, back) > 0) return
+    if (!fits(to, turn, back) || (from && back && !fits(from, back, turn))) return
+    give(turn, to)
+    if (back) give(back, from)
+  }
+  for (let round = 0; round < ROUNDS; round++) {
+    const level = Object.values(spreadOf(keepers.map(({ counts }) => counts))).every((spread) => spread <= 1)
+    if (level && turns.every(({ keeper }) => keeper)) break
+    for (let tried = 0; tried < TRIES; tried++) {
+      tryMove(any(turns), any(keepers))
+      const back = any(turns)
+      tryMove(any(turns), back?.keeper, back)
+    }
+  }
+  return turns.map(({ shift, keeper }) => ({ ...shift, holderId: keeper?.id ?? null }))
+}

@@ -1,0 +1,179 @@
+import type { DetailHit } from "@/lib/findings/rules/details"
+import { detailChecks, hitForAll } from "@/lib/findings/rules/details"
+import type { WorkArea } from "@/lib/findings/schema/areas"
+import { oncePer } from "@/lib/kernel/recent"
+import type { Severity } from "@/lib/kernel/severity"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
+import { beginningWithin } from "@/lib/meetings/rules/upcoming"
+import { isPlenary } from "@/lib/meetings/schema/kinds"
+import type { Participant } from "@/lib/people/schema"
+import type { SaidPart } from "@/lib/presence/checks"
+import { absentOf } from "@/lib/presence/rules/at-meeting"
+import { heldOf } from "@/lib/presence/rules/meeting-lists"
+import { presenceOfPlain } from "@/lib/presence/rules/plain"
+import type { StagePart } from "@/lib/seating/checks"
+import { blankSlips, dateSlips, ordinalSlips, placeSlips, timeSlips, weekdaySlips } from "@/lib/wordings/rules/facts"
+import { nameSlips } from "@/lib/wordings/rules/names"
+import { followsAgenda, peopleOfSheet } from "./rules/edit"
+import type { SheetGround } from "./rules/fields"
+import {
+  agendaKeys,
+  callsOnStaff,
+  chairOfSheet,
+  onlyOneCalled,
+  paperMark,
+  rostrumMark,
+  SCRIPT_FIELD,
+  shownSteps,
+} from "./rules/fields"
+import type { ShownStep, StoredSheet } from "./schema"
+import { KEY_POSTS, RUN_PAPERS } from "./schema/choices"
+
+type Part = StagePart & SaidPart & { readonly sheets: readonly StoredSheet[] }
+type Read = SheetGround & { readonly sheet: StoredSheet; readonly steps: readonly ShownStep[] }
+
+/** The sheets of meetings that are not over, each with the steps that take place. */
+const sheetsOf = oncePer(({ plan, event, now, stages, sheets }: Part): Read[] =>
+  sheets.flatMap((sheet) => {
+    const meeting = plan.meetings.find(({ id }) => id === sheet.meetingId)
+    if (!meeting || meeting.cancelled || (meeting.to ?? Infinity) <= now) return []
+    const ground = {
+      plan,
+      event,
+      meeting,
+      rostrum: stages.find(({ meetingId }) => meetingId === meeting.id)?.rostrum ?? [],
+    }
+    return { ...ground, sheet, steps: shownSteps(sheet, ground).filter(({ minutes }) => minutes > 0) }
+  }),
+)
+
+const ofSheet = (severity: Severity, checks: string, find: (read: Read) => readonly DetailHit[], area?: WorkArea) =>
+  ({
+    severity,
+    area,
+    source: `handbook ${checks}`,
+    mendedAt: "runSheet",
+    find: (part: Part) =>
+      sheetsOf(part).flatMap((read) => find(read).map((hit) => ({ ...hit, meeting: read.meeting }))),
+  }) as const
+
+const stepsWhere =
+  (wrong: (step: ShownStep) => boolean) =>
+  ({ steps }: Read) =>
+    hitForAll(steps.filter(wrong).map(({ title }) => title))
+
+const keyPosts =
+  (lacks: (holder?: Participant, backup?: Participant) => boolean) =>
+  ({ sheet, meeting, plan }: Read) =>
+    (isPlenary(meeting) ? KEY_POSTS : []).flatMap((post) => {
+      const { personId = null, backupId = null } = sheet.crew.find((one) => one.post === post) ?? {}
+      return lacks(listedAs(plan.participants, personId), listedAs(plan.participants, backupId))
+        ? { values: { post } }
+        : []
+    })
+
+/** What was typed beside the fields is compared like any other text. */
+function typedSlips({ sheet, plan, event, meeting }: Read): DetailHit[] {
+  const text = sheet.steps
+    .flatMap(({ minutes, script }) => (minutes === 0 ? [] : script.replace(SCRIPT_FIELD, "…")))
+    .join("\n")
+  const ground = { id: meeting.id, meetingId: meeting.id, kind: "script", text, plan, event, meeting } as const
+  const { names, posts } = nameSlips(text, plan.participants)
+  const slips = [
+    ...[ordinalSlips, dateSlips, weekdaySlips, timeSlips, placeSlips, blankSlips].flatMap((find) => find(ground)),
+    ...names,
+    ...posts,
+  ]
+  return [...new Map(slips.map(({ wrong, right }) => [wrong, right]))].map(([wrong, right]) => ({
+    values: { wrong, right, known: String(right !== "") },
+  }))
+}
+
+export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "now", "stages", "sheets"], {
+  run_sheet_missing: {
+    severity: "warning",
+    source: "handbook §4.7",
+    mendedAt: "runSheet",
+    find: ({ plan, now, event, sheets }) =>
+      beginningWithin(3, plan.meetings, now, event.zone).flatMap((meeting) =>
+        isPlenary(meeting) && sheets.every(({ meetingId }) => meetingId !== meeting.id) ? { meeting } : [],
+      ),
+  },
+  script_behind_agenda: ofSheet("blocksGate", "18", ({ sheet, meeting }) =>
+    followsAgenda(sheet.steps, meeting) ? [] : [{ also: `${agendaKeys(meeting)}` }],
+  ),
+  script_behind_rostrum: ofSheet("warning", "18, 43", (read) =>
+    read.sheet.rostrumSeen === rostrumMark(read) ? [] : [{ also: rostrumMark(read) }],
+  ),
+  script_print_outdated: ofSheet("blocksGate", "18, 93", (read) =>
+    RUN_PAPERS.flatMap((paper) => {
+      const also = read.sheet.printed[paper] && paperMark(paper, read.sheet, read)
+      return also === read.sheet.printed[paper] ? [] : { also, values: { paper } }
+    }),
+  ),
+  script_field_open: ofSheet("blocksGate", "18, 20", ({ steps }) =>
+    hitForAll([...new Set(steps.flatMap(({ open }) => open))]),
+  ),
+  script_differs: ofSheet("blocksGate", "18, 19", typedSlips),
+  run_sheet_too_long: ofSheet("warning", "§4.7", ({ steps, meeting: { from, to } }) => {
+    const minutes = from === null || to === null ? 0 : steps.reduce((end, step) => end + step.minutes, from) - to
+    return minutes > 0 ? [{ values: { minutes } }] : []
+  }),
+  step_without_person: ofSheet(
+    "blocksGate",
+    "20, 80",
+    stepsWhere(
+      (step) =>
+        step.who === "" || step.cues.some(({ name }) => name === "") || (callsOnStaff(step) && step.hand === ""),
+    ),
+  ),
+  step_person_away: ofSheet("blocksGate", "80", (read) => {
+    const ids = [
+      ...peopleOfSheet(read.sheet),
+      ...read.sheet.awards.flatMap(({ presenter }) => onlyOneCalled(read, presenter)?.id ?? []),
+    ]
+    const away = absentOf(new Set(ids), presenceOfPlain(read.plan.said ?? []), heldOf(read.meeting))
+    return hitForAll(away.map(({ participationId }) => listedAs(read.plan.participants, participationId)?.name ?? ""))
+  }),
+  chair_not_on_rostrum: ofSheet("blocksGate", "18", (read) => {
+    const chair = chairOfSheet(read.sheet, read)
+    return chair && read.rostrum.length > 0 && read.rostrum.every(({ id }) => id !== chair.id)
+      ? [{ values: { name: chair.name } }]
+      : []
+  }),
+  step_without_microphone: ofSheet(
+    "warning",
+    "94",
+    (read) => (isPlenary(read.meeting) ? stepsWhere(({ script, mic }) => script !== "" && mic === "")(read) : []),
+    "equipment",
+  ),
+  anthem_without_music: ofSheet(
+    "warning",
+    "97",
+    stepsWhere(({ title, music }) => title.includes("国歌") && music === ""),
+    "equipment",
+  ),
+  post_unstaffed: ofSheet(
+    "blocksGate",
+    "20, 74",
+    keyPosts((holder) => !holder),
+  ),
+  post_without_backup: ofSheet(
+    "warning",
+    "74",
+    keyPosts((holder, backup) => holder !== undefined && (!backup || backup === holder)),
+  ),
+  crew_arrives_late: ofSheet("warning", "76", ({ sheet, plan, event }) => {
+    const minutes = event.settings.limits.crewEarlyMinutes
+    return hitForAll(
+      sheet.crew.flatMap(
+        ({ early, personId }) => (early < minutes && listedAs(plan.participants, personId)?.name) || [],
+      ),
+      { values: { minutes } },
+    )
+  }),
+  award_without_presenter: ofSheet("blocksGate", "77", ({ sheet, plan }) => {
+    const names = new Set(sheet.awards.length > 0 ? plan.participants.map(({ name }) => name) : [])
+    return hitForAll(sheet.awards.filter(({ presenter }) => !names.has(presenter)).map(({ recipient }) => recipient))
+  }),
+})

@@ -1,0 +1,83 @@
+import { headCountsOf } from "@/lib/attendance/queries/book"
+import { chairSentence } from "@/lib/attendance/rules/tally"
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
+import { latestPublished } from "@/lib/itineraries/queries/versions"
+import type { Actor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { judgedFindings } from "@/lib/occupancy/queries/findings"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { situationsIn } from "@/lib/seating/queries/situation"
+import { stageFactsOf } from "@/lib/seating/queries/stages"
+import { mayReadTasks } from "@/lib/tasks/policy"
+import { mayCallSteps } from "../policy"
+import type { StoredSheet } from "../schema"
+import { printedMarks, runContent } from "../schema"
+/** The run sheets of an event, or that of one meeting. Callers check permissions. */
+export const runSheetsOf = async (eventId: string, tx: Tx = db(), only?: string): Promise<StoredSheet[]> =>
+  (await tx.runSheet.findMany({ where: { meetingId: only, meeting: { eventId } }, orderBy: { meetingId: "asc" } })).map(
+    ({ content, printed, ...row }) => ({ ...row, ...runContent.parse(content), printed: printedMarks.parse(printed) }),
+  )
+
+/** What the published version has to say of a meeting too, or its sheet is a draft. */
+const AS_PUBLISHED = ["title", "roomId", "cancelled", "agenda"] as const
+
+/** A meeting's sheet, if it has one, and what that refers to. Null when the event has no such meeting. Callers check permissions. */
+export async function sheetWithGround(event: EventHead, meetingId: string, tx: Tx = db()) {
+  const ask = { eventId: event.id, meetingId }
+  const [{ plan }, [sheet], counts, latest] = await Promise.all([
+    judgedFindings(event, tx),
+    runSheetsOf(event.id, tx, meetingId),
+    headCountsOf(ask, tx),
+    latestPublished(tx, event.id),
+  ])
+  const meeting = plan.meetings.find(({ id }) => id === meetingId)
+  if (!meeting) return null
+  const stages = await stageFactsOf(await situationsIn({ eventId: event.id, ...plan }, meetingId, tx), tx)
+  const figures = counts.find((count) => count.figures.purpose === "opening")?.figures
+  const counted = figures && { ...figures.tally, sentence: chairSentence(figures, wordsFor("zh-CN", "attendance")) }
+  const out = latest?.snapshot.meetings.find(({ id }) => id === meetingId)
+  const unpublished =
+    !out?.startsAt ||
+    toMinutes(new Date(out.startsAt)) !== meeting.from ||
+    !isSame(pick(out, AS_PUBLISHED), pick(meeting, AS_PUBLISHED))
+  return {
+    sheet,
+    unpublished,
+    published: latest?.snapshot,
+    ground: {
+      event,
+      plan,
+      meeting,
+      counted,
+      rostrum: stages.find((stage) => stage.meetingId === meetingId)?.rostrum ?? [],
+    },
+  }
+}
+
+/** The same for a user. Null when they may not see it. */
+export async function runSheetFor(actor: Actor, { eventId, meetingId }: MeetingInEvent) {
+  const access = await eventFor(actor, eventId)
+  const found = access && mayReadTasks(actor) && (await sheetWithGround(access.event, meetingId))
+  return found ? { ...found, edits: mayCallSteps(actor, access.membership) } : null
+}
+
+/** The meetings that take place, earliest first, and whether each has a sheet. Callers check permissions. */
+export const meetingsWithSheets = (eventId: string) =>
+  db().meeting.findMany({
+    where: { eventId, cancelledAt: null, OR: [{ startsAt: { not: null } }, { runSheet: { isNot: null } }] },
+    select: {
+      id: true,
+      title: true,
+      kind: true,
+      startsAt: true,
+      room: { select: { name: true } },
+      runSheet: { select: { revision: true } },
+    },
+    orderBy: [{ startsAt: "asc" }, { position: "asc" }],
+  })

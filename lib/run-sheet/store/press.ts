@@ -1,0 +1,102 @@
+import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { writeAudit } from "@/lib/audit/store"
+import { shiftsOf } from "@/lib/duty/queries"
+import { dutyPeople } from "@/lib/duty/rules/on-duty"
+import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
+import { lockForDay } from "@/lib/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { timeOf } from "@/lib/kernel/zoned"
+import { tellPeople } from "@/lib/notices/store/tell-people"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { mayCallSteps } from "../policy"
+import { liveSheetOf, marksOf } from "../queries/live"
+import { followerName, runClock, slackOf, withPresses } from "../rules/run"
+import type { LiveSheet, RunPress } from "../schema"
+
+const MOST_MARKS = 1000
+/** Milliseconds by which a device's idea of the server's clock may be ahead. */
+const AHEAD = 1000
+
+/** Tells those on duty, and whoever answers for what the delay touches, when the meeting will end. */
+async function tellOfDelay(
+  tx: Tx,
+  event: EventHead,
+  sheet: LiveSheet,
+  marks: readonly RunPress[],
+  now: Date,
+): Promise<string[]> {
+  const { end } = runClock(sheet, marks, now.getTime())
+  const touched = sheet.followers.filter((one) => slackOf(one, end) < 0)
+  const to = [...touched.flatMap(({ people }) => people), ...dutyPeople(await shiftsOf(event, tx), toMinutes(now))]
+  const words = (locale: Locale) => {
+    const t = wordsFor(locale, "live")
+    const lines = touched.map(
+      (one) =>
+        `${followerName(one, t)} ${timeOf(fromMinutes(one.at), event.zone)} ${t("short", { count: -slackOf(one, end) })}`,
+    )
+    return { title: t("mail", { title: sheet.title, time: timeOf(new Date(end), event.zone) }), body: "", lines }
+  }
+  return (await tellPeople(tx, event, { key: `delay:${newId()}`, to, words }, now)).toCall
+}
+
+/**
+ * Takes the presses of a device, in their order (`withPresses`). They wait for no other work on the event. Marks name who made
+ * them; only a reset and telling others are also audited. Refusals: no_such_meeting, not_allowed, event_archived, too_many_records.
+ */
+export async function pressSteps(
+  actor: Actor,
+  ask: MeetingInEvent,
+  presses: readonly RunPress[],
+  now: Date,
+): Promise<Outcome<{ toCall?: string[] }>> {
+  const { eventId, meetingId } = ask
+  const access = await eventFor(actor, eventId)
+  const live = access && (await liveSheetOf(ask, now))
+  if (!access || !live) return refuse({ code: "no_such_meeting" })
+  if (!mayCallSteps(actor, access.membership)) return refuse({ code: "not_allowed" })
+  const outcome = await inTransaction<Outcome<{ toCall?: string[] }>>(async (tx) => {
+    // Mails issue links, which lock the event; an edit locks the event before the sheet.
+    if (presses.some(({ kind }) => kind === "told")) await lockForDay(tx, actor, eventId, mayCallSteps)
+    const [row] = await tx.$queryRaw<{ revision: number; archivedAt: Date | null }[]>`
+      SELECT s.revision, e."archivedAt" FROM "RunSheet" s, "Event" e WHERE s."meetingId" = ${meetingId} AND e.id = ${eventId} FOR UPDATE OF s`
+    if (row?.revision !== live.revision) return refuse({ code: "changed_meanwhile" })
+    if (row.archivedAt) return refuse({ code: "event_archived" })
+    const { turn, marks } = await marksOf(meetingId, tx)
+    if (marks.length >= MOST_MARKS && presses[0]?.kind !== "reset") return refuse({ code: "too_many_records" })
+    // Presses from the future move back together, and keep their distance.
+    const ahead = Math.max(0, ...presses.map(({ at }) => at - now.getTime() - AHEAD))
+    const all = withPresses(
+      live.sheet.steps,
+      marks,
+      presses.map((press) => ({ ...press, at: press.at - ahead })),
+    )
+    const made = all.slice(marks.length)
+    await tx.runMark.createMany({
+      data: made.map((mark, at) => ({
+        ...mark,
+        meetingId,
+        number: turn + at + 1,
+        at: new Date(mark.at),
+        authorName: actor.name,
+      })),
+    })
+    const subject = { kind: "meeting", id: meetingId, title: live.sheet.title }
+    for (const { kind } of made)
+      if (kind === "reset" || kind === "told")
+        await writeAudit(tx, actor, { eventId, action: `script.${kind}`, subject })
+    return accept(
+      made.some(({ kind }) => kind === "told")
+        ? { toCall: await tellOfDelay(tx, access.event, live.sheet, all, now) }
+        : {},
+    )
+  })
+  return !outcome.ok && outcome.refusal.code === "changed_meanwhile" ? pressSteps(actor, ask, presses, now) : outcome
+}

@@ -1,0 +1,58 @@
+import type { Trial } from "./inputs"
+import { WORLD } from "./world"
+
+const { eventId, meetingId, staffId, personId } = WORLD
+const days = { from: "2027-01-12", to: "2027-01-14" }
+const shift = { eventId, shiftId: "shift" }
+const people = { ownerId: staffId, backupId: null, phone: "5550100" }
+
+export const commandInputs: Record<string, Trial> = {
+  draftRunSheetAction: { input: { eventId, meetingId, template: "opening", revision: null } },
+  editRunSheetAction: { input: { eventId, meetingId, revision: 0, edit: "follow" }, mayRefuse: ["changed_meanwhile"] },
+  dutyMembersAction: { input: { eventId, leader: [personId], staff: [staffId] } },
+  adoptRosterAction: {
+    input: { eventId, ...days, leader: "08:00", staff: "08:00", seen: "" },
+    mayRefuse: ["duty_without_members"],
+  },
+  saveShiftAction: {
+    input: {
+      eventId,
+      shiftId: null,
+      role: "staff",
+      from: "2027-01-12T08:00",
+      to: "2027-01-12T20:00",
+      holderId: staffId,
+    },
+  },
+  dutyLeaveAction: { input: { eventId, ...days, participationId: staffId } },
+  endDutyLeaveAction: { input: { eventId, leaveId: "leave" }, mayRefuse: ["changed_meanwhile"] },
+  askSwapAction: { input: { ...shift, otherId: "other" }, mayRefuse: ["no_such_shift"] },
+  answerSwapAction: { input: { ...shift, otherId: "other", answer: "yes" }, mayRefuse: ["swap_not_open"] },
+  shiftNoteAction: { input: { ...shift, note: "无异常" }, mayRefuse: ["no_such_shift"] },
+  takeOverAction: { input: { ...shift, seen: "" }, mayRefuse: ["no_such_shift"] },
+  usualPlansAction: { input: { eventId, ...people } },
+  saveContingencyAction: {
+    input: {
+      eventId,
+      ...people,
+      planId: null,
+      title: "火警",
+      trigger: "警报响起",
+      steps: "疏散",
+      reportMinutes: 5,
+      drillOn: "",
+    },
+  },
+  planNoteAction: {
+    input: { eventId, planId: "plan", text: "顺利", drilledOn: "2026-01-01" },
+    mayRefuse: ["no_such_contingency"],
+  },
+  reportIncidentAction: {
+    input: { eventId, planId: null, place: "东门", another: true },
+    allowedFor: ["idle_clerk", "checker", "door"],
+  },
+  incidentEntryAction: {
+    input: { eventId, incidentId: "incident", kind: "handled", who: "苏波", text: "到场" },
+    mayRefuse: ["no_such_incident"],
+  },
+}
