@@ -201,8 +201,18 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
 
   it.each(forms)("form %s", async (form, fields) => {
     await db().task.updateMany({ data: { ownerId: WORLD.personId } })
-    // No door shows a code here.
-    const led = form === "check-in" ? "refused=door_code_wrong" : "said="
-    expect(await postForm(form, tokenOfLink(LINK.id), fields)).toContain(led)
+    // No door shows a code here, and this delegate is neither staff nor on duty.
+    const refusals: Record<string, string> = {
+      "check-in": "door_code_wrong",
+      "ask-swap": "no_such_shift",
+      "shift-note": "no_such_shift",
+      "take-over": "no_such_shift",
+      "answer-swap": "swap_not_open",
+      "report-incident": "not_allowed",
+    }
+    // A minute on: the tests above have used up what one delegate may post in a minute.
+    const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
+    const led = await postForm(form, tokenOfLink(LINK.id), fields).finally(() => later.mockRestore())
+    expect(led).toContain(refusals[form] ? `refused=${refusals[form]}` : "said=")
   })
 })

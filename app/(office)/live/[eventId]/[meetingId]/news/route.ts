@@ -25,6 +25,7 @@ export const POST = route(
   async (request: Request, { params }: Context) => {
     const actor = await currentActor()
     if (!actor) return new Response(null, { status: 401 })
+    if (!(await liveNews(actor, await params))) return jsonAnswer({ code: "no_such_meeting" }, 404)
     const ask = readInput(pressesAsk, await request.json().catch(() => null))
     if (!ask.ok) return jsonAnswer(ask.refusal, 400)
     const pressed = await pressSteps(actor, await params, ask.value.presses, clock.now())
