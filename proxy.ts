@@ -74,7 +74,7 @@ function toSignIn(request: NextRequest): NextResponse {
  */
 export const config = {
   matcher: [
-    "/((?!_next/|api/|own/|check-in$|p/[^/]+(?:/check-in|/tasks|/day|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
+    "/((?!_next/|api/|own/|check-in$|p/[^/]+(?:/check-in|/tasks|/day|/unit|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
     "/((?!_next/).*%.*)",
   ],
 }

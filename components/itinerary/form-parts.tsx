@@ -42,6 +42,7 @@ export function Line({ name, label, value, required, max, digits }: LineProps) {
 }
 
 export function Choice({
+  optional,
   name,
   label,
   value,
@@ -50,12 +51,13 @@ export function Choice({
   name: string
   label: string
   value?: string
+  optional?: boolean
   children: ReactNode
 }) {
   return (
     <label className="mb-2 block">
       <span className="mb-1 block text-[0.9em] text-ink-2">{label}</span>
-      <select name={name} defaultValue={value} required className={field}>
+      <select name={name} defaultValue={value} required={!optional} className={field}>
         {children}
       </select>
     </label>

@@ -14,6 +14,12 @@ export type FormName =
   | "shift-note"
   | "take-over"
   | "report-incident"
+  | "unit-reply"
+  | "notice-reply"
+  | "unit-replies"
+  | "endorse"
+  | "name-approver"
+  | "channels"
 
 type Props = {
   link: string

@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
+import { failureWords } from "@/lib/channels/rules"
 import type { NoticeBoard } from "@/lib/notices/queries/notices"
 import { RetryButton } from "./small-buttons"
 import type { RetryAction } from "./types"
@@ -15,6 +16,7 @@ export async function FailedMails({
   retry: RetryAction
 }) {
   const t = await getTranslations("notices")
+  const channels = await getTranslations("channels")
   return (
     <Panel
       title={t("failed")}
@@ -29,7 +31,7 @@ export async function FailedMails({
           >
             <span className="min-w-48 flex-1 break-words">
               {t("failedTo", { name: mail.name, to: mail.to, subject: mail.subject })}
-              <span className="block text-[13px] text-seal">● {mail.reason}</span>
+              <span className="block text-[13px] text-seal">● {failureWords(mail.reason, channels)}</span>
             </span>
             <RetryButton eventId={eventId} messageId={mail.id} name={mail.name} retry={retry} />
           </li>

@@ -8,9 +8,12 @@ import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import type { Outcome } from "@/lib/kernel/outcome"
 import type { AudienceChoices } from "@/lib/notices/queries/audience-choices"
-import type { Audience } from "@/lib/notices/schema"
+import type { Audience, NoticeInput } from "@/lib/notices/schema"
+import type { DryRun } from "@/lib/notices/store/rounds"
 import { AudienceFields } from "./audience-fields"
+import { DryRunButton } from "./dry-run-button"
 import type { SendAction } from "./types"
 
 const NOBODY: Audience = { everybody: false, categories: [], groupIds: [], meetingIds: [], participationIds: [] }
@@ -23,7 +26,15 @@ const aboutOf = (about: string) =>
     : { meetingId: about || null, asksAbout: "NOTICE" as const }
 
 /** The form for a notice: text, recipients, and whether and until when an answer is wanted. */
-export function NoticeForm({ choices, send }: { choices: AudienceChoices; send: SendAction }) {
+export function NoticeForm({
+  choices,
+  send,
+  tryOut,
+}: {
+  choices: AudienceChoices
+  send: SendAction
+  tryOut: (input: NoticeInput) => Promise<Outcome<DryRun>>
+}) {
   const t = useTranslations("notices")
   const router = useRouter()
   const [title, setTitle] = useState("")
@@ -99,10 +110,11 @@ export function NoticeForm({ choices, send }: { choices: AudienceChoices; send: 
       <Panel title={t("new.to")} padded>
         <AudienceFields choices={choices} audience={audience} onChange={setAudience} />
       </Panel>
-      <div className="lg:col-span-2">
+      <div className="flex gap-2 lg:col-span-2">
         <Button type="submit" tone="primary" busy={action.busy} disabled={!ready}>
           {t("new.send")}
         </Button>
+        <DryRunButton action={tryOut} input={ask} disabled={!ready} />
       </div>
     </form>
   )

@@ -1,5 +1,6 @@
 "use client"
 import { useTranslations } from "next-intl"
+import type { ComponentProps } from "react"
 import { useRef } from "react"
 import type { z } from "zod"
 import { OwnerSelect } from "@/components/tasks/owner-select"
@@ -136,19 +137,24 @@ export function StepForm({
   )
 }
 
-export function CrewForm({ editing: { action, fixed, sheet, people, early } }: Props) {
-  const t = useTranslations("runSheet")
-  const live = useTranslations("live")
+/** The dialog that changes one part of a sheet. */
+function PartDialog<I, T>(props: Omit<ComponentProps<typeof FormDialog<I, T>>, "label" | "submit">) {
   return (
     <FormDialog
       wide
       size="sm"
-      label={t("change")}
-      about={live("crew")}
-      submit={live("save")}
-      action={action}
-      fixed={{ ...fixed, edit: "people" }}
-    >
+      label={useTranslations("runSheet")("change")}
+      submit={useTranslations("live")("save")}
+      {...props}
+    />
+  )
+}
+
+export function CrewForm({ editing: { action, fixed, sheet, people, early } }: Props) {
+  const t = useTranslations("runSheet")
+  const live = useTranslations("live")
+  return (
+    <PartDialog about={live("crew")} action={action} fixed={{ ...fixed, edit: "people" }}>
       <OwnerSelect
         name="chairId"
         label={t("chair")}
@@ -184,7 +190,7 @@ export function CrewForm({ editing: { action, fixed, sheet, people, early } }: P
           </FieldGroup>
         )
       })}
-    </FormDialog>
+    </PartDialog>
   )
 }
 
@@ -231,17 +237,8 @@ export function WaitingForm({ editing: { action, fixed, sheet, people } }: Props
 
 export function AwardsForm({ editing: { action, fixed, sheet } }: Props) {
   const t = useTranslations("runSheet")
-  const live = useTranslations("live")
   return (
-    <FormDialog
-      wide
-      size="sm"
-      label={t("change")}
-      about={t("awards")}
-      submit={live("save")}
-      action={action}
-      fixed={{ ...fixed, edit: "awards" }}
-    >
+    <PartDialog about={t("awards")} action={action} fixed={{ ...fixed, edit: "awards" }}>
       <TextAreaField
         name="lines"
         rows={14}
@@ -251,6 +248,6 @@ export function AwardsForm({ editing: { action, fixed, sheet } }: Props) {
           .map(({ recipient, award, presenter }) => `${recipient}\t${award}\t${presenter}`)
           .join("\n")}
       />
-    </FormDialog>
+    </PartDialog>
   )
 }

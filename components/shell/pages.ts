@@ -53,6 +53,7 @@ export const OFFICE_PAGES = {
   venues: { path: "/venues" },
   events: { path: "/events" },
   accounts: { path: "/admin/accounts", administrators: true, officer: "SYSTEM_ADMINISTRATOR" },
+  channels: { path: "/admin/channels", administrators: true, officer: "SYSTEM_ADMINISTRATOR" },
   signInRules: { path: "/admin/sign-in", administrators: true, officer: "SECURITY_ADMINISTRATOR" },
   audit: { path: "/admin/audit", administrators: true, officer: "AUDITOR" },
 } as const satisfies Record<string, OfficeEntry>

@@ -120,9 +120,12 @@ async function database({ url, embedded }: OpenDatabase): Promise<Finding[]> {
       )
     const late = await count(
       client,
-      `SELECT count(*) AS n FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND "createdAt" < now() - interval '1 hour'`,
+      `SELECT count(*) AS n FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused AND ("lastError" IS NOT NULL OR "nextTryAt" <= now()) AND "createdAt" < now() - interval '1 hour'`,
     )
-    const failures = await count(client, `SELECT count(*) AS n FROM "OutboxMessage" WHERE "failedAt" IS NOT NULL`)
+    const failures = await count(
+      client,
+      `SELECT count(*) AS n FROM "OutboxMessage" WHERE "failedAt" IS NOT NULL AND fallback = '{}' AND "lastError" IS DISTINCT FROM 'stopped'`,
+    )
     findings.push(
       late === 0
         ? fine("发件箱没有积压", "no backlog in the outbox")

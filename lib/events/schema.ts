@@ -4,6 +4,7 @@ import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { knownZone } from "@/lib/kernel/zones"
 import { absenceSettings, attendanceSettings } from "./schema/attendance"
 import { limitSettings } from "./schema/limits"
+import { noticeSettings } from "./schema/notices"
 
 /** The areas a clerk can be given. Organisers have all of them. */
 export const AREAS = ["people", "venues", "meetings", "seating", "notices", "tasks", "attendance"] as const
@@ -64,6 +65,7 @@ export const eventSettings = z.object({
   /** An urgent change may be published first, with a reason, and checked by somebody else afterwards. */
   checkAfterwards: z.boolean().default(false),
   attendance: attendanceSettings.prefault({}),
+  notices: noticeSettings.prefault({}),
   limits: limitSettings.prefault({}),
   absences: absenceSettings.prefault({}),
   contactName: z.string().max(50).default(""),

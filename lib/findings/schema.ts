@@ -22,6 +22,9 @@ export type MendPage =
   | "runSheet"
   | "duty"
   | "incidents"
+  | "units"
+  | "calls"
+  | "letters"
 
 /** One check: the fixed facts about a code. */
 export type Check = {

@@ -1,5 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/events/schema"
+import { noticeSettings } from "@/lib/events/schema/notices"
+import { mailedInvitation } from "@/lib/kernel/invitation"
 import { CATEGORIES } from "@/lib/people/schema"
 import { answerFields } from "@/lib/presence/schema"
 
@@ -13,6 +15,12 @@ export const mailPayload = z.object({
   name: z.string(),
   /** Whose page the text links to. */
   pageOf: z.string().optional(),
+  /** For the channels that reach a phone. `short` is null when a field of its template had no value. */
+  phone: z.string().optional(),
+  short: z.string().nullish(),
+  values: z.record(z.string(), z.string()).optional(),
+  quiet: z.object({ zone: z.string(), quietFrom: z.number(), quietTo: z.number() }).optional(),
+  calendar: mailedInvitation.optional(),
 })
 export type MailPayload = z.output<typeof mailPayload>
 
@@ -48,3 +56,12 @@ export const enterAnswerAsk = answerFields.extend({ recipientId: idInput })
 export const remindAsk = z.object({ eventId: idInput, noticeId: idInput.nullable() })
 /** One failed mail, or null for all of the event. */
 export const retryMailAsk = z.object({ eventId: idInput, messageId: idInput.nullable() })
+
+/** `name`: whose messages to show; "" for any five. */
+export const dryRunOf = { name: z.string().trim().max(50).default("") }
+export const steerRoundAsk = z.object({
+  eventId: idInput,
+  round: z.string().min(1).max(200),
+  how: z.enum(["pause", "resume", "stop", "undo", "urgent"]),
+})
+export const noticeSettingsAsk = noticeSettings.extend({ eventId: idInput })

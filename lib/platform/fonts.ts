@@ -6,6 +6,7 @@ import { productRoot } from "./root"
 /** The fonts named in the templates. They come from npm packages, never from the system. */
 const SANS = "noto-sans-sc/400Regular/NotoSansSC_400Regular.ttf"
 const SANS_BOLD = "noto-sans-sc/700Bold/NotoSansSC_700Bold.ttf"
+const SERIF = "noto-serif-sc/400Regular/NotoSerifSC_400Regular.ttf"
 const SERIF_BOLD = "noto-serif-sc/700Bold/NotoSerifSC_700Bold.ttf"
 /** Names in the scripts of minorities. */
 const SCRIPTS = [
@@ -18,7 +19,7 @@ const SCRIPTS = [
 
 const pathOf = (face: string): string => path.join(productRoot(), "node_modules/@expo-google-fonts", face)
 
-/** Font files of the office for characters that ours lack (生僻字). They draw nothing else. */
+/** Font files of the office for characters that ours lack (生僻字). Letters also use those that the standard names. */
 const officeFonts = (): string[] => (process.env.HUIWU_FONTS ?? "").split(path.delimiter).filter((file) => file !== "")
 
 /** The names by which templates find the office's fonts. Throws when a file is missing or no font. */
@@ -33,7 +34,7 @@ export const officeFamilies = (): string[] =>
 
 /** Absolute paths of the fonts for printing. Only those the templates use, because each takes 10–15 MB to open. */
 export const printFontFiles = (): string[] => [
-  ...[SANS, SANS_BOLD, SERIF_BOLD, ...SCRIPTS].map(pathOf),
+  ...[SANS, SANS_BOLD, SERIF_BOLD, SERIF, ...SCRIPTS].map(pathOf),
   ...officeFonts(),
 ]
 

@@ -90,7 +90,7 @@ async function figures(): Promise<Figures> {
       extract(epoch FROM clock_timestamp())::float AS now
     FROM (
       SELECT count(*)::int AS waiting,
-        extract(epoch FROM now() - min("createdAt") FILTER (WHERE attempts = 0))::float / 60 AS minutes
+        extract(epoch FROM now() - min("createdAt") FILTER (WHERE attempts = 0 AND channel = 'mail' AND NOT paused))::float / 60 AS minutes
       FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL
     ) mail LEFT JOIN (SELECT error FROM "BackupRun" ORDER BY "finishedAt" DESC LIMIT 1) last ON true`)
   const [row] = rows

@@ -1,19 +1,9 @@
 import { createTransport } from "nodemailer"
 import parseAddresses from "nodemailer/lib/addressparser"
+import type { Mail, MailTransport, SendResult } from "./channels/sender"
+import { writeInvitation } from "./ics"
 
-export type Mail = { to: string; subject: string; text: string; messageId: string }
-
-type SendResult =
-  | { readonly sent: true }
-  /** The server takes no mail at all at the moment: it does not answer, or refuses the sign-in or the sender. */
-  | { readonly sent: false; readonly fault: "server"; readonly reason: string }
-  /** `permanent`: retrying is pointless, because the server answered 5xx or the address is malformed. */
-  | { readonly sent: false; readonly fault: "message"; readonly permanent: boolean; readonly reason: string }
-
-/** Sends mail. Never throws: a failure is returned with its reason. */
-export type MailTransport = { send: (mail: Mail) => Promise<SendResult>; close: () => void }
-
-/** True when a mail server is configured (SMTP_URL). Without one, messages wait in the outbox. */
+/** True when the environment names a mail server (SMTP_URL). */
 export const mailIsSetUp = (): boolean => Boolean(process.env.SMTP_URL)
 
 const sender = (): string => process.env.MAIL_FROM || "会务 <huiwu@localhost>"
@@ -22,23 +12,54 @@ const sender = (): string => process.env.MAIL_FROM || "会务 <huiwu@localhost>"
 export const messageIdFor = (rowId: string): string =>
   `<${rowId}@${/@([A-Za-z0-9.-]+)/.exec(sender())?.[1] ?? "localhost"}>`
 
+export const mailOfEnvironment = () => ({ on: true, url: process.env.SMTP_URL, sign: sender() })
+
+/** The bare address of a sender such as "会务 <huiwu@example.cn>". */
+export const senderAddress = (from = sender()): string => parseAddresses(from, { flatten: true })[0]?.address ?? ""
+
+export const MAIL_CONNECTIONS = 4
+
+const escaped = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+
+/** The same words as HTML, in which only the recipient's own page is a link. */
+function htmlOf({ text, page }: Mail): string {
+  const html = `<p>${escaped(text).replaceAll("\n\n", "</p><p>").replaceAll("\n", "<br>")}</p>`
+  return page ? html.replaceAll(escaped(page), (address) => `<a href="${address}">${address}</a>`) : html
+}
+
 /** A transport for the mail server at `url` (smtp://user:password@host:port). Times out after seconds, not minutes. */
-export function smtpTransport(url: string): MailTransport {
+export function smtpTransport(url: string, from = sender(), auth?: { user: string; pass: string }): MailTransport {
   const limits = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 20_000 }
-  const mailer = createTransport({ url, ...limits }, { from: sender() })
+  const mailer = createTransport(
+    { url, auth, pool: true, maxConnections: MAIL_CONNECTIONS, maxMessages: 1000, maxRequeues: 0, ...limits },
+    { from },
+  )
   return {
-    async send({ to, subject, text, messageId }) {
+    async send(mail) {
+      const { to, subject, text, messageId, page } = mail
       const address = onlyAddress(to)
       if (!address) return { sent: false, fault: "message", permanent: true, reason: "not one address" }
       try {
+        const calendar = mail.calendar && writeInvitation(mail.calendar)
         await mailer.sendMail({
           to: { name: "", address },
           subject,
           text,
           messageId,
-          headers: { "Auto-Submitted": "auto-generated" },
+          html: htmlOf(mail),
+          // An alternative and no attachment: with one, mail programs show a file instead of an invitation.
+          alternatives: calendar && [
+            { contentType: `text/calendar; charset=utf-8; method=${calendar.method}`, content: calendar.content },
+          ],
+          headers: {
+            "Auto-Submitted": "auto-generated",
+            ...(page && {
+              "List-Unsubscribe": `<${page}/channels>`,
+              "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
+            }),
+          },
         })
-        return { sent: true }
+        return { sent: true, providerId: messageId }
       } catch (error) {
         return refused(error)
       }

@@ -21,6 +21,29 @@ export function messagesOf(locale: Locale): Words {
   return messages
 }
 
+/**
+ * Fills in messages that only name their values, and leaves all others to the library. That looks up its formatter anew at every
+ * call, which is half the time it takes to word thousands of mails.
+ */
+function withShortCut<T extends CallableFunction>(translator: T, words: Words | string | undefined): T {
+  /** Text and names by turns; null for any other message. */
+  const known = new Map<string, string[] | null>()
+  return new Proxy(translator, {
+    apply(whole, self, asked: [key: string, values?: Record<string, unknown>]) {
+      const [key, values] = asked
+      if (!known.has(key)) {
+        const raw = key.split(".").reduce((level, name) => (typeof level === "object" ? level[name] : undefined), words)
+        const split = typeof raw === "string" ? raw.split(/\{(\w{1,40})\}/) : null
+        known.set(key, split?.every((part) => !/[{}'<]/.test(part)) ? split : null)
+      }
+      const parts = known.get(key)?.map((part, at) => (at % 2 === 0 ? part : values?.[part]))
+      return parts?.every((part) => typeof part === "string" || typeof part === "number")
+        ? parts.join("")
+        : Reflect.apply(whole, self, asked)
+    },
+  })
+}
+
 const translators = new Map<string, unknown>()
 
 /**
@@ -32,7 +55,8 @@ export function wordsFor<N extends Namespace>(locale: Locale, namespace: N): Tra
   const name = `${language}/${namespace}`
   const known = translators.get(name)
   if (known && process.env.NODE_ENV === "production") return known as Translator<N>
-  const made = createTranslator({ locale: language, messages: messagesOf(language), namespace })
+  const messages = messagesOf(language)
+  const made = withShortCut(createTranslator({ locale: language, messages, namespace }), messages[namespace])
   translators.set(name, made)
   return made
 }

@@ -12,8 +12,7 @@ import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { heldOf } from "@/lib/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/presence/rules/plain"
 import type { StagePart } from "@/lib/seating/checks"
-import { blankSlips, dateSlips, ordinalSlips, placeSlips, timeSlips, weekdaySlips } from "@/lib/wordings/rules/facts"
-import { nameSlips } from "@/lib/wordings/rules/names"
+import { slipHits } from "@/lib/wordings/rules/slips"
 import { followsAgenda, peopleOfSheet } from "./rules/edit"
 import type { SheetGround } from "./rules/fields"
 import {
@@ -77,16 +76,7 @@ function typedSlips({ sheet, plan, event, meeting }: Read): DetailHit[] {
   const text = sheet.steps
     .flatMap(({ minutes, script }) => (minutes === 0 ? [] : script.replace(SCRIPT_FIELD, "…")))
     .join("\n")
-  const ground = { id: meeting.id, meetingId: meeting.id, kind: "script", text, plan, event, meeting } as const
-  const { names, posts } = nameSlips(text, plan.participants)
-  const slips = [
-    ...[ordinalSlips, dateSlips, weekdaySlips, timeSlips, placeSlips, blankSlips].flatMap((find) => find(ground)),
-    ...names,
-    ...posts,
-  ]
-  return [...new Map(slips.map(({ wrong, right }) => [wrong, right]))].map(([wrong, right]) => ({
-    values: { wrong, right, known: String(right !== "") },
-  }))
+  return slipHits({ id: meeting.id, meetingId: meeting.id, kind: "script", text, plan, event, meeting })
 }
 
 export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "now", "stages", "sheets"], {

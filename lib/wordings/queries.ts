@@ -14,7 +14,7 @@ export async function checkedTextsOf(eventId: string, tx: Tx): Promise<CheckedTe
   const [wordings, notices] = await Promise.all([
     wordingsOf(eventId, tx),
     tx.notice.findMany({
-      where: { eventId, kind: "EXPLICIT" },
+      where: { eventId, kind: "EXPLICIT", letter: null },
       orderBy: { id: "desc" },
       distinct: ["meetingId"],
       select: { id: true, meetingId: true, title: true, body: true },

@@ -16,19 +16,13 @@ import { dutyOffice, recountRoster, rostered, wholeYear, withIllness } from "@/t
 import { freePort } from "@/tests/support/free-port"
 import { within } from "../drill/served"
 import type { BenchLine } from "./line"
+import { ms } from "./line"
 import { startProduct } from "./server/start"
 import { middleOf, timed } from "./timed"
 
 const PHONES = 50
 const DOORS = 32
 const PRESSES = 8
-const ms = (name: string, value: number, limit: number, note?: string): BenchLine => ({
-  name,
-  value,
-  unit: "ms",
-  limit,
-  note,
-})
 
 function rosterFigures(): BenchLine[] {
   const { ms: took, value: year } = timed(() => rostered(dutyOffice(10, 30, [2026]), wholeYear(2026)))

@@ -11,6 +11,7 @@ import type { SeatGiven, SeatHallInput } from "@/lib/seating/schema"
 import { lateChange } from "@/lib/seating/schema/change"
 import { type ConstraintVerdict, constraint } from "@/lib/seating/schema/constraint"
 import type { BenchLine } from "./line"
+import { ms } from "./line"
 import { benchInput } from "./seating"
 import { timed, warm } from "./timed"
 
@@ -89,13 +90,6 @@ export async function bench(): Promise<BenchLine[]> {
   const impossible = { ...middle, constraints: [...constraints, tight] }
   const proof = timed(() => explainInfeasible(impossible))
   const core = (proof.value?.constraintIds.length ?? 0) + (proof.value?.lockedIds.length ?? 0)
-  const ms = (name: string, value: number, limit: number, note?: string): BenchLine => ({
-    name,
-    value,
-    unit: "ms",
-    limit,
-    ...(note === undefined ? {} : { note }),
-  })
   return [
     ms("Seating 1,000 under all usual requirements", one.ms, 60),
     ms(

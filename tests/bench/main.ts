@@ -25,6 +25,7 @@ const BENCHES = [
   { name: "board", processes: 1, times: 1, built: true },
   { name: "pages", processes: 1, times: 1, built: true },
   { name: "command", processes: 1, times: 1, built: true },
+  { name: "notices", processes: 1, times: 1, built: true },
   { name: "readiness", processes: 1, times: 1, built: true },
   { name: "check-in", processes: 1, times: 1, built: true },
   { name: "past", processes: 1, times: 1, built: true },

@@ -12,7 +12,7 @@ function read(path: string): Promise<void> {
   const began = performance.now()
   return new Promise((resolve, reject) => {
     http
-      .get(origin + path, { agent, headers: { "accept-language": "zh-CN" } }, (answer) => {
+      .get(origin + path, { agent, headers: { "accept-language": "zh-CN", "accept-encoding": "gzip" } }, (answer) => {
         answer.on("data", (piece: Buffer) => {
           bytes += piece.length
         })

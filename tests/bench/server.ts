@@ -63,7 +63,7 @@ export async function bench(): Promise<BenchLine[]> {
         name: "Delegate's page: part of the empty page's throughput",
         value: (own.perSecond / empty.perSecond) * 100,
         unit: "%",
-        limit: 50,
+        limit: 100,
         least: true,
         note: `${own.perSecond.toFixed(0)} of ${empty.perSecond.toFixed(0)} pages/s; ${own.bytes.toFixed(0)} and ${empty.bytes.toFixed(0)} bytes; ${ready.links.length} delegates`,
       },
@@ -71,7 +71,7 @@ export async function bench(): Promise<BenchLine[]> {
         name: `Delegate's page: p95 with ${READERS} readers at once`,
         value: own.p95,
         unit: "ms",
-        limit: 200,
+        limit: 100,
         note: `p50 ${own.p50.toFixed(0)} ms; empty page p95 ${empty.p95.toFixed(0)} ms; median of ${ROUNDS} × ${REQUESTS}`,
       },
       {

@@ -11,7 +11,7 @@ useBrowser()
 const NAMESPACES = [
   "accounts|arrangement|audit|board|bookings|changes|conflicts|constraints|delegate|documents|events|exchange|finder",
   "history|import|lateChange|meetings|names|notices|orders|overview|people|privacy|publish|refusals|releases|rotation|rules|schedule",
-  "seating|shell|tables|tasks|venues|attendance|register|votes|absences|readiness|details|duty|incidents|runSheet|live|command",
+  "seating|shell|tables|tasks|venues|attendance|register|votes|absences|readiness|details|duty|incidents|runSheet|live|command|channels|units|letters",
 ].join("|")
 /** What next-intl shows when it has no words: "people.import.title". */
 const MISSING = new RegExp(`\\b(?:${NAMESPACES})\\.(?!xlsx\\b|csv\\b)[a-z][A-Za-z_]+`)
@@ -52,7 +52,7 @@ async function officePages(): Promise<string[]> {
       "seating/rotation",
       "publish",
       "notices",
-      "notices/new",
+      ...["new", "outlook", "letters", "units", "calls", "deliveries", "settings"].map((page) => `notices/${page}`),
     ].map((path) => `${event}/${path}`),
     ...["", "/constraints", "/changeover", "/releases"].map((path) => `${event}/seating/${opening}${path}`),
     ...[
@@ -80,6 +80,7 @@ async function officePages(): Promise<string[]> {
     "/my-account",
     "/admin/accounts",
     "/admin/audit",
+    "/admin/channels",
     "/admin/sign-in",
     "/second-factor",
     "/admin/audit/anchors",

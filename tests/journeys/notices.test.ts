@@ -11,7 +11,7 @@ const heightOf = (page: Page): Promise<number> => page.evaluate(() => document.d
 test("the notices of 368 people are short, say who was reached, and hand out links for the rest", async () => {
   const path = `/events/${await sample.eventId()}/notices`
   const page = await signedIn("zuzhi", path)
-  await page.getByText("已知悉 0 人，已发邮件 0 人，尚未送达 368 人").waitFor()
+  await page.getByText("已知悉 0 人，已发消息 0 人，尚未送达 368 人").waitFor()
   expect(await heightOf(page)).toBeLessThan(2200)
   await axe(page)
   const [slips] = await Promise.all([
@@ -26,7 +26,7 @@ test("the notices of 368 people are short, say who was reached, and hand out lin
   await page.getByText("1 人", { exact: true }).waitFor()
   await page.getByRole("button", { name: "代填回执: 罗海霞" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "保存" }).click()
-  await page.getByText("已知悉 1 人，已发邮件 0 人，尚未送达 367 人").waitFor()
+  await page.getByText("已知悉 1 人，已发消息 0 人，尚未送达 367 人").waitFor()
   await page.getByText("1 / 33").waitFor()
 
   const phone = await signedIn("zuzhi", path, { viewport: PHONE, locale: "en" })

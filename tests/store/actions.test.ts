@@ -66,12 +66,15 @@ async function outcomeOf(action: FoundAction, input: unknown): Promise<string> {
 
 const { POST: takeForm } = await import("@/app/p/[link]/forms/[form]/route")
 const forms = Object.entries(FORM_INPUTS)
+let posts = 0
 
 /** Posts a form of a delegate's page. Returns where it leads, or its status. */
 async function postForm(form: string, link: string, fields: unknown): Promise<string | number> {
   const body = new URLSearchParams(fields as Record<string, string>)
   const request = new Request(`http://localhost/p/${encodeURIComponent(link)}/forms/${form}`, { method: "POST", body })
-  const answer = await takeForm(request, { params: Promise.resolve({ link, form }) })
+  // Three seconds apart, to stay below what one delegate may post in a minute.
+  const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 3000 * posts++)
+  const answer = await takeForm(request, { params: Promise.resolve({ link, form }) }).finally(() => later.mockRestore())
   return answer.headers.get("location") ?? answer.status
 }
 
@@ -145,7 +148,8 @@ describe("refused, and nothing is changed", () => {
   })
 
   describe("with another delegate's link", () => {
-    it.each(forms)("form %s", async (form, fields) => {
+    // The choice of channels names nobody: it is always one's own.
+    it.each(forms.filter(([form]) => form !== "channels"))("form %s", async (form, fields) => {
       await postForm(form, tokenOfLink(LINK.otherId), fields)
       // Their own link may remember what they have seen; nothing of anybody else's may move.
       const { PersonalLink: _own, ...others } = await fingerprint()
@@ -209,10 +213,13 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
       "take-over": "no_such_shift",
       "answer-swap": "swap_not_open",
       "report-incident": "not_allowed",
+      "notice-reply": "not_allowed",
+      "unit-reply": "not_allowed",
+      "unit-replies": "not_allowed",
+      "name-approver": "not_allowed",
+      endorse: "no_such_leave",
     }
-    // A minute on: the tests above have used up what one delegate may post in a minute.
-    const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
-    const led = await postForm(form, tokenOfLink(LINK.id), fields).finally(() => later.mockRestore())
+    const led = await postForm(form, tokenOfLink(LINK.id), fields)
     expect(led).toContain(refusals[form] ? `refused=${refusals[form]}` : "said=")
   })
 })

@@ -130,6 +130,7 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /api/events/[eventId]/documents/change/[changeId]",
       "GET /api/events/[eventId]/documents/event-file",
       "GET /api/events/[eventId]/documents/readiness",
+      "GET /api/events/[eventId]/documents/receipt",
       "GET /api/events/[eventId]/documents/tasks",
       "GET /events/[eventId]/notices/phone-list",
       "GET /events/[eventId]/people/[participationId]/copy",
@@ -168,7 +169,7 @@ describe("ids of any shape find nothing", () => {
       for (const strange of STRANGE) {
         const { status } = await ask(route, { params: { ...own, [key]: strange }, search: ROUTES[name]?.search })
         // A document nobody knows is a wrong question; reading a notice leads back to its page, which finds nothing.
-        const fine = key === "kind" ? 400 : key === "recipientId" ? 303 : 404
+        const fine = key === "kind" ? 400 : key === "recipientId" && name.endsWith("/read") ? 303 : 404
         expect(status, `${key}: ${strange.slice(0, 20)}`).toBe(fine)
       }
   })

@@ -187,8 +187,8 @@ async function makeRooms(tag: string, people: number, delegations: number): Prom
   await db().hall.create({ data: { roomId: `${tag}great-hall`, name: hall.name, description: hall } })
 }
 
-/** Publishes the draft as it is, whatever the checks say of it. */
-export async function publishUnchecked(actor: UserActor, eventId: string, now: Date): Promise<void> {
+/** The draft as a version that is ready to be published, whatever the checks say of it. */
+export async function uncheckedVersion(actor: UserActor, eventId: string) {
   const access = await eventFor(actor, eventId)
   if (!access) throw new Error("no event")
   const snapshot = planFormat.freeze(await draftPlan(db(), access.event))
@@ -196,5 +196,11 @@ export async function publishUnchecked(actor: UserActor, eventId: string, now: D
   const { id } = await db().planVersion.create({
     data: { eventId, status: "CHECKED", draftRevision: access.event.draftRevision, snapshot, ...by },
   })
-  await db().$transaction((tx) => publish(tx, actor, access.event, id, now, null), { timeout: 120_000 })
+  return { id, event: access.event }
+}
+
+/** Publishes that. */
+export async function publishUnchecked(actor: UserActor, eventId: string, now: Date): Promise<void> {
+  const { id, event } = await uncheckedVersion(actor, eventId)
+  await db().$transaction((tx) => publish(tx, actor, event, id, now, null), { timeout: 120_000 })
 }

@@ -11,6 +11,12 @@ import { ownWords } from "./words"
 
 type Head = { title: string; link?: string; status?: number }
 
+export const pageHeaders = () => ({
+  ...policyHeaders(pagePolicy([])),
+  "Content-Type": "text/html; charset=utf-8",
+  "Cache-Control": "private, no-store",
+})
+
 /** A whole page as plain HTML (decision 049). `content` uses no hooks and waits for nothing. */
 export async function htmlPage({ title, link, status = 200 }: Head, content: ReactNode): Promise<Response> {
   // The framework refuses a static import of it, for fear that it reaches a browser.
@@ -36,12 +42,7 @@ export async function htmlPage({ title, link, status = 200 }: Head, content: Rea
       </body>
     </html>,
   )
-  const headers = {
-    ...policyHeaders(pagePolicy([])),
-    "Content-Type": "text/html; charset=utf-8",
-    "Cache-Control": "private, no-store",
-  }
-  return new Response(`<!DOCTYPE html>${html}`, { status, headers })
+  return new Response(`<!DOCTYPE html>${html}`, { status, headers: pageHeaders() })
 }
 
 /** For a wrong or revoked link. */

@@ -90,6 +90,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       {part.category === "STAFF" || delegate.keepsDuty ? (
         <PageLink href={`/p/${link}/day`}>{t("onTheDay")}</PageLink>
       ) : null}
+      {delegate.actsForUnit ? <PageLink href={`/p/${link}/unit`}>{t("forUnit")}</PageLink> : null}
       {version === null ? <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState> : null}
       {version && days.length === 0 ? <EmptyState title={t("nothing")}>{t("nothingBody")}</EmptyState> : null}
       {days.length > 0 && !current ? <EmptyState title={t("over")} /> : null}
@@ -118,6 +119,9 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       {inbox.length > 0 ? <Inbox words={words} link={link} items={inbox} zone={zone} /> : null}
       <p className="mt-[1.6em] mb-0 px-4 text-center text-[0.85em] text-ink-2">{t("private")}</p>
       <p className="no-print m-0 px-4 text-center text-[0.85em]">
+        <a href={`/p/${link}/channels`} className="mr-6 inline-flex min-h-9 items-center text-blue">
+          {wordsFor(words.locale, "channels")("own")}
+        </a>
         <a href={`/p/${link}/data`} className="inline-flex min-h-9 items-center text-blue">
           {wordsFor(words.locale, "privacy")("own.title")}
         </a>

@@ -2,6 +2,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED } from "@/lib/platform/db"
+import { OWN_ROLES } from "../queries/own-roles"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
 
 export type LinkedDelegate = DelegateActor & {
@@ -9,6 +10,7 @@ export type LinkedDelegate = DelegateActor & {
   readonly seenVersion: number
   readonly language: Locale
   readonly keepsDuty?: boolean
+  readonly actsForUnit?: boolean
 }
 
 type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
@@ -31,7 +33,7 @@ export async function delegateByToken(token: string, { polled = false } = {}): P
       place."eventId", person.name, EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
-      EXISTS (SELECT FROM "DutyShift" WHERE "holderId" = place.id) AS "keepsDuty"
+      ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId"
     JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ${linkTokenHash(token)} AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL`

@@ -29,6 +29,9 @@ const HOLDER = {
   },
 } as const
 
+const lockLinks = (tx: Tx, eventId: string) =>
+  tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`links:${eventId}`}))`
+
 /** Locks and reads these people with their valid links, if the actor may issue links in this event. */
 export async function lockLinkHolders(tx: Tx, actor: Actor, eventId: string, participationIds: readonly string[]) {
   const event = await tx.event.findUnique({
@@ -38,7 +41,7 @@ export async function lockLinkHolders(tx: Tx, actor: Actor, eventId: string, par
   const membership = event?.members[0] ?? null
   if (!event || !seesEvent(actor, membership)) return refuse({ code: "no_such_event" })
   if (!mayIssueLinks(actor, membership)) return refuse({ code: "not_allowed" })
-  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`links:${eventId}`}))`
+  await lockLinks(tx, eventId)
   const wanted = [...new Set(participationIds)]
   const people: LinkHolder[] = await tx.participation.findMany({
     where: { eventId, id: { in: wanted } },
@@ -58,7 +61,7 @@ export function printableLink(holder: LinkHolder): IssuedLink | null {
 }
 
 /** Creates a link for each of these people. Acknowledged changes and the chosen language stay. */
-export async function makeLinks(tx: Tx, holders: readonly LinkHolder[]): Promise<IssuedLink[]> {
+export async function makeLinks(tx: Tx, holders: readonly Omit<LinkHolder, "person">[]): Promise<IssuedLink[]> {
   const secret = key()
   const made = holders.map((holder) => {
     const id = randomUUID()
@@ -73,11 +76,28 @@ export async function makeLinks(tx: Tx, holders: readonly LinkHolder[]): Promise
 }
 
 /**
- * The path of somebody's page for a message that leaves now. Null when all their links were revoked. Makes a link when
+ * The paths of people's pages for messages that leave now. None when all their links were revoked. Makes a link when
  * theirs come from another secret.
  */
-export async function linkPathNow(participationId: string): Promise<string | null> {
-  const holder = await db().participation.findUnique({ where: { id: participationId }, select: HOLDER })
-  if (!holder || holder.links.length === 0) return null
-  return printableLink(holder)?.path ?? (await makeLinks(db(), [holder]))[0]?.path ?? null
+export async function linkPathsNow(participationIds: string[]): Promise<Map<string, string>> {
+  if (participationIds.length === 0) return new Map()
+  const holders = await db().participation.findMany({ where: { id: { in: participationIds } }, select: HOLDER })
+  const links: IssuedLink[] = []
+  for (const holder of holders.filter((one) => one.links.length > 0))
+    links.push(...[printableLink(holder) ?? (await makeLinks(db(), [holder]))].flat())
+  return new Map(links.map(({ participationId, path }) => [participationId, path]))
+}
+
+/** Makes a link for those of these people who have no valid one, so that messages can lead to their pages. Callers check permissions. */
+export async function makeMissingLinks(tx: Tx, eventId: string, participationIds: readonly string[]): Promise<void> {
+  if (participationIds.length === 0) return
+  await lockLinks(tx, eventId)
+  const without = await tx.$queryRaw<{ id: string }[]>`
+    SELECT unnest(${participationIds}::text[]) AS id
+    EXCEPT SELECT "participationId" FROM "PersonalLink" WHERE "participationId" = ANY(${participationIds}) AND "revokedAt" IS NULL`
+  if (without.length > 0)
+    await makeLinks(
+      tx,
+      without.map(({ id }) => ({ id, links: [] })),
+    )
 }

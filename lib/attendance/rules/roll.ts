@@ -4,10 +4,10 @@ import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { beginsTogether, isPlenary } from "@/lib/meetings/schema/kinds"
 import { displayNames } from "@/lib/people/rules/display-names"
+import { importanceOf } from "@/lib/people/rules/heads"
 import { CATEGORIES } from "@/lib/people/schema/fields"
 import { isAway } from "@/lib/presence/rules/answer"
 import { absentOf, type Presence } from "@/lib/presence/rules/at-meeting"
-import { isDeputyHead, isHead } from "@/lib/seating/rules/delegation"
 import { hallGeometry } from "@/lib/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/venues/schema"
@@ -70,8 +70,6 @@ function otherMeetings(plan: PlanSnapshot, meeting: HeldMeeting): Map<string, st
   return found
 }
 
-const importance = (person: Listed): number => person.rank ?? (isHead(person) ? 1e6 : isDeputyHead(person) ? 2e6 : 3e6)
-
 export type RollGround = Pick<Roll, "version" | "endedAt" | "counted"> & {
   readonly plan: PlanSnapshot
   readonly settings: EventSettings
@@ -107,7 +105,7 @@ export function buildRoll(
   const people = new Map<string, RollPerson>()
   for (const { id, name, unit, post, groupName, duty, category } of [...plan.people].sort(
     (a, b) =>
-      importance(a) - importance(b) ||
+      importanceOf(a) - importanceOf(b) ||
       CATEGORIES.indexOf(a.category) - CATEGORIES.indexOf(b.category) ||
       a.listNumber - b.listNumber,
   )) {

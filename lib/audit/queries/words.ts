@@ -12,6 +12,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   areas: ["events.area"],
   category: ["people.category"],
   cause: ["attendance.cause"],
+  channels: ["channels.kinds"],
   outcome: ["absences.outcome"],
   standing: ["absences.standing"],
   diet: ["people.diet"],

@@ -10,6 +10,7 @@ import { troubleOf } from "@/lib/incidents/queries"
 import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
 import { isSame } from "@/lib/kernel/same"
+import { lettersOf } from "@/lib/letters/queries"
 import type { KnownPlan } from "@/lib/meetings/queries/known-plan"
 import { noticeFactsOf } from "@/lib/notices/queries/facts"
 import { judgedFindings } from "@/lib/occupancy/queries/findings"
@@ -26,6 +27,7 @@ import { situationsIn } from "@/lib/seating/queries/situation"
 import { stageFactsOf } from "@/lib/seating/queries/stages"
 import { taskRecords, taskRecordsAgain } from "@/lib/tasks/queries/tasks"
 import type { TaskKind } from "@/lib/tasks/schema"
+import { unitFactsOf } from "@/lib/units/queries/units"
 import { checkedTextsOf } from "@/lib/wordings/queries"
 import { CHECKS, type EventSnapshot } from "../rules/registry"
 
@@ -99,7 +101,9 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
     mandatesOf(eventId, client),
     client.register.findMany({ where: { eventId, endedAt: null }, select: { meetingId: true } }),
   ])
-  const [sheets, duty, trouble, list, stages] = await Promise.all([
+  const [units, letters, sheets, duty, trouble, list, stages] = await Promise.all([
+    unitFactsOf(event, clock.now(), client),
+    lettersOf(event, draft.plan.meetings, client),
     runSheetsOf(eventId, client),
     dutyFactsOf(event, client),
     troubleOf(eventId, client),
@@ -118,6 +122,8 @@ async function findIn(event: EventHead, tx?: Tx, read?: KnownPlan): Promise<Foun
     list,
     stages,
     day,
+    units,
+    letters,
     sheets,
     duty,
     trouble,

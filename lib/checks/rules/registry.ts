@@ -3,6 +3,7 @@ import { paperChecks, printChecks } from "@/lib/documents/checks"
 import { dutyChecks } from "@/lib/duty/checks"
 import type { CheckSet } from "@/lib/findings/schema"
 import { incidentChecks } from "@/lib/incidents/checks"
+import { letterChecks } from "@/lib/letters/checks"
 import { meetingChecks } from "@/lib/meetings/checks"
 import { noticeChecks } from "@/lib/notices/checks"
 import { conflictChecks } from "@/lib/occupancy/checks"
@@ -11,6 +12,7 @@ import { presenceChecks } from "@/lib/presence/checks"
 import { runSheetChecks } from "@/lib/run-sheet/checks"
 import { seatingChecks, stageChecks } from "@/lib/seating/checks"
 import { taskChecks, workChecks } from "@/lib/tasks/checks"
+import { unitChecks } from "@/lib/units/checks"
 import { wordingChecks } from "@/lib/wordings/checks"
 
 type Part<Set> = Set extends CheckSet<infer Snapshot, string> ? Snapshot : never
@@ -31,7 +33,9 @@ export type EventSnapshot = Part<typeof conflictChecks> &
   Part<typeof attendanceChecks> &
   Part<typeof runSheetChecks> &
   Part<typeof dutyChecks> &
-  Part<typeof incidentChecks>
+  Part<typeof incidentChecks> &
+  Part<typeof unitChecks> &
+  Part<typeof letterChecks>
 
 /** All checks. Add the set of a noun that gets its first checks here. Further checks of a noun need no change here. */
 export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
@@ -51,4 +55,6 @@ export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
   runSheetChecks,
   dutyChecks,
   incidentChecks,
+  unitChecks,
+  letterChecks,
 ]

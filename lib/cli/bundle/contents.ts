@@ -43,6 +43,10 @@ const UNREAD = [
   /^node_modules\/next\/dist\/compiled\/next-server\/.*(?:\.dev\.js|experimental)/,
   // Other databases.
   /^node_modules\/@prisma\/client\/runtime\/.*(?:mysql|sqlite|sqlserver|cockroachdb)/,
+  // Other builds and the sources of what is loaded.
+  /^node_modules\/@prisma\/client\/runtime\/query_compiler_small/,
+  /^node_modules\/docx\/dist\/(?!index\.[cm]js)./,
+  /^node_modules\/(?:zod\/src\/|.*\/react-dom-profiling\.|date-fns\/.*cdn\.)/,
   /^node_modules\/exceljs\/dist\//,
 ]
 const FONTS = "node_modules/@expo-google-fonts/"

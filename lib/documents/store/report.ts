@@ -1,7 +1,7 @@
 import { recordHandOut } from "@/lib/audit/store"
 import { mayTakeFiles } from "@/lib/events/policy"
 import type { EventHead } from "@/lib/events/schema"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { type Locale, languageOf } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -27,7 +27,7 @@ type Given = {
 
 /** Makes the file of a report and records who took it. Refuses `no_files`; callers check who may see its contents. */
 export async function handOutReport(
-  actor: UserActor,
+  actor: Actor,
   event: Pick<EventHead, "id" | "zone">,
   { report, format = "pdf", people, version, onceMade }: Given,
   { now, locale }: PrintMoment,

@@ -57,14 +57,14 @@
 // Directions in brackets at the start of a line are not read out.
 #let spoken(part) = block(above: 26pt, on-one-page({
   block(sticky: true, below: 14pt, text(size: 12pt, fill: soft, part.title))
-  set text(font: serif, size: 22pt, lang: "zh", region: "CN")
+  set text(font: serif, weight: "bold", size: 22pt, lang: "zh", region: "CN")
   show regex("^（[^）]+）"): set text(font: sans, size: 14pt, fill: soft)
   set par(leading: 0.9em, spacing: 0.9em)
   for line in part.text.split("\n") { par(line) }
 }))
 
 #let certificate(part) = page(flipped: true, footer: none, margin: (x: 38mm, y: 30mm), {
-  set text(font: serif, size: 24pt, lang: "zh", region: "CN")
+  set text(font: serif, weight: "bold", size: 24pt, lang: "zh", region: "CN")
   align(center, text(size: 48pt, weight: "bold", fill: seal, tracking: 12pt, part.title))
   par(text(weight: "bold", part.name))
   par(leading: 1em, h(2em) + part.text)
@@ -82,7 +82,7 @@
     if part.kind == "heading" { subhead(part.text) }
     if part.kind == "page" { pagebreak(weak: true) + subhead(part.text) }
     if part.kind == "text" { block(par(leading: 0.8em, text(size: 11pt, part.text))) }
-    if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, size: 18pt, par(leading: 0.9em, part.text))) }
+    if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, weight: "bold", size: 18pt, par(leading: 0.9em, part.text))) }
     if part.kind == "facts" {
       show: if part.at("whole", default: false) { on-one-page } else { body => body }
       grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, value))).flatten())

@@ -141,6 +141,7 @@ export async function ringLateShifts(now: Date): Promise<void> {
           {
             key: `duty:${late.id}:${RINGS.findLast((after) => late.from + after <= minute)}`,
             to: dutyPeople(all, minute),
+            urgentBy: THE_PROGRAM.name,
             words,
           },
           now,

@@ -78,6 +78,8 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
     MeetingScope: staying(tables.MeetingScope),
     SeatAssignment: staying(tables.SeatAssignment),
     TaskHelper: staying(tables.TaskHelper),
+    ChannelChoice: staying(given.ChannelChoice),
+    UnitAgent: staying(given.UnitAgent),
     DutyMember: staying(tables.DutyMember),
     RunSheet: tables.RunSheet.map((sheet) => ({ ...sheet, printed: {} })),
     ContingencyPlan: tables.ContingencyPlan.map((plan) => ({ ...plan, drillOn: "" })),

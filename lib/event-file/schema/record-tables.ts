@@ -122,6 +122,7 @@ export const RECORD_TABLES = {
     saidAt: instant,
     saidById: text,
     saidByName: text,
+    endorsedBy: text,
     decision: z.enum(["PENDING", "APPROVED", "REFUSED"]).nullable(),
     decidedByName: someText,
     decidedAt: moment,

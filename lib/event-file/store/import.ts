@@ -129,7 +129,9 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
       }
       const existing = new Set<unknown>(known.values())
       const PersonalLink = tables.PersonalLink.map((link) => ({ ...link, tokenHash: link.id, revokedAt: now }))
-      const first: FileTables = { ...tables, Event: [event], PersonalLink, Waiver: [], GateClosing: [] }
+      // A copy follows up nobody.
+      const Notice = tables.Notice.map((notice) => ({ ...notice, chasedAt: notice.answerBy }))
+      const first: FileTables = { ...tables, Event: [event], PersonalLink, Notice, Waiver: [], GateClosing: [] }
       for (const table of FILE_TABLES) {
         const written = await insertTable(
           tx,

@@ -54,8 +54,19 @@ export function updateSettings(
     const draft = await openDraft(tx, actor, eventId, "run")
     if (!draft.ok) return draft
     const { title, settings: before } = draft.value.event
-    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits } = before
-    const after = { ...settings, strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits }
+    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits, notices } = before
+    const after = {
+      ...settings,
+      strokeOverrides,
+      sortAs,
+      severities,
+      termChanges,
+      meals,
+      attendance,
+      absences,
+      limits,
+      notices,
+    }
     await tx.event.update({ where: { id: eventId }, data: { settings: after } })
     const subject = { kind: "event", id: eventId, title }
     await writeAudit(tx, actor, { eventId, action: "event.settings", subject, before, after })
@@ -91,7 +102,7 @@ export function updateRules(
 }
 
 /** Replaces a group of settings that has a page of its own, in the caller's transaction. Callers have locked the event. */
-export async function writeSettingsPart<Part extends "attendance" | "absences" | "limits">(
+export async function writeSettingsPart<Part extends "attendance" | "absences" | "limits" | "notices">(
   tx: Tx,
   actor: Actor,
   { id, title, settings }: EventHead,

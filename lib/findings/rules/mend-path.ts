@@ -16,6 +16,9 @@ const PATHS: Readonly<Record<MendPage, (meetingId: string) => string>> = {
   runSheet: (meetingId) => `run-sheets/${meetingId}`,
   duty: () => "duty",
   incidents: () => "incidents",
+  units: () => "notices/units",
+  calls: () => "notices/calls",
+  letters: () => "notices/letters",
   wordings: () => "readiness/wordings",
   print: (meetingId) => `print?meeting=${meetingId}`,
 }

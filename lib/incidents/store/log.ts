@@ -129,7 +129,7 @@ export const reportIncident = (
     const { toCall } = await tellPeople(
       tx,
       event,
-      { key: `incident:${id}`, to: [...to, tasks[0]?.ownerId], words },
+      { key: `incident:${id}`, urgentBy: actor.name, to: [...to, tasks[0]?.ownerId], words },
       now,
     )
     return accept({ incidentId: id, toCall })

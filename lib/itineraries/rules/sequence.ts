@@ -1,9 +1,11 @@
+import { isSame } from "@/lib/kernel/same"
 import type { Change, ItineraryEntry } from "../schema"
 import { diffItineraries } from "./diff"
 
 /** A person's part of the last version. `listed`: the person was in that plan, not only kept for calendars. */
 export type EarlierPart = { entries: readonly ItineraryEntry[]; listed: boolean }
-export type PersonalVersion = { entries: ItineraryEntry[]; changes: Change[] }
+/** `revised`: the entries that differ in anything from the last version. */
+export type PersonalVersion = { entries: ItineraryEntry[]; revised: ItineraryEntry[]; changes: Change[] }
 
 /**
  * A person's part of a new version: the changes since the last one, and the lines with their calendar sequence. Removed
@@ -13,9 +15,8 @@ export type PersonalVersion = { entries: ItineraryEntry[]; changes: Change[] }
 export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEntry[] | null): PersonalVersion {
   const old = earlier?.entries ?? []
   const now = fresh ?? []
-  const touched = new Set(
-    diffItineraries(old, now).flatMap((change) => ("meetingId" in change ? change.meetingId : [])),
-  )
+  const changes = diffItineraries(old, now)
+  const touched = new Set(changes.flatMap((change) => ("meetingId" in change ? change.meetingId : [])))
   const known = new Map(old.map((entry) => [entry.meetingId, entry]))
   const entries = now.map((entry) => {
     const previous = known.get(entry.meetingId)
@@ -23,7 +24,8 @@ export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEnt
   })
   const present = new Set(now.map((entry) => entry.meetingId))
   for (const gone of old) if (!present.has(gone.meetingId)) entries.push(takenOut(gone))
-  return { entries, changes: changesOf(earlier, fresh) }
+  const revised = entries.filter((entry) => !isSame(entry, known.get(entry.meetingId)))
+  return { entries, revised, changes: joinedOrLeft(earlier, fresh) ?? changes }
 }
 
 const takenOut = (entry: ItineraryEntry): ItineraryEntry => ({
@@ -33,8 +35,7 @@ const takenOut = (entry: ItineraryEntry): ItineraryEntry => ({
   removed: true,
 })
 
-function changesOf(earlier: EarlierPart | null, fresh: readonly ItineraryEntry[] | null): Change[] {
+function joinedOrLeft(earlier: EarlierPart | null, fresh: readonly ItineraryEntry[] | null): Change[] | null {
   if (!fresh) return earlier?.listed ? [{ code: "person_removed" }] : []
-  if (!earlier?.listed) return [{ code: "person_added" }]
-  return diffItineraries(earlier.entries, fresh)
+  return earlier?.listed ? null : [{ code: "person_added" }]
 }

@@ -1,7 +1,7 @@
 import { feedUid } from "@/lib/meetings/rules/exchange/own-feed"
+import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { placeOf } from "../rules/diff"
 import type { ItineraryEntry } from "../schema"
-import { type IcsEntry, writeIcs } from "./ics"
 
 type CalendarWords = {
   calendarName: string
@@ -22,6 +22,7 @@ export type CalendarAsk = {
   words: CalendarWords
   /** The address of the person's own page. */
   url: string
+  alarmMinutes?: number
 }
 
 /** Long enough to get ready and go. */
@@ -53,15 +54,22 @@ export const personalEntry = (
 /**
  * One person's calendar (RFC 5545) of a published version. UIDs stay the same in all versions, SEQUENCE counts the
  * versions that changed a line, and meetings that are cancelled, removed or missed are kept as CANCELLED. Times are in UTC. Each meeting
- * reminds an hour before and leads to the person's page.
+ * reminds before its start and leads to the person's page.
  */
-export const calendarOf = ({ participationId, entries, publishedAt, words, url }: CalendarAsk): string =>
+export const calendarOf = ({
+  participationId,
+  entries,
+  publishedAt,
+  words,
+  url,
+  alarmMinutes = ALARM_MINUTES,
+}: CalendarAsk): string =>
   writeIcs(
     words.calendarName,
     entries.map((entry) => ({
       ...personalEntry(participationId, entry, publishedAt, words),
       url,
-      alarmMinutes: ALARM_MINUTES,
+      alarmMinutes,
     })),
   )
 

@@ -4,10 +4,10 @@ import { writeFrabJson } from "@/lib/meetings/rules/exchange/write/frab-json"
 import { writeFrabXml } from "@/lib/meetings/rules/exchange/write/frab-xml"
 import type { Outgoing } from "@/lib/meetings/rules/exchange/write/outgoing"
 import type { KindLabels } from "@/lib/meetings/schema/kinds"
+import { writeIcs } from "@/lib/platform/ics"
 import type { SheetToWrite } from "@/lib/platform/xlsx"
 import { outgoingOf } from "../rules/outgoing"
 import type { PlanSnapshot } from "../schema"
-import { writeIcs } from "./ics"
 
 export const EXPORT_FORMATS = ["xml", "json", "ics", "xlsx"] as const
 export type ExportFormat = (typeof EXPORT_FORMATS)[number]

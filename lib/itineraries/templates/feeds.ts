@@ -1,10 +1,10 @@
 import { feedUid } from "@/lib/meetings/rules/exchange/own-feed"
 import type { KindLabels } from "@/lib/meetings/schema/kinds"
+import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import type { EventFeed } from "../queries/feeds/event"
 import type { PersonFeed } from "../queries/feeds/person"
 import type { RoomFeed } from "../queries/feeds/room"
 import { type EntryWords, personalEntry } from "./calendar"
-import { type IcsEntry, writeIcs } from "./ics"
 
 export type Feed = EventFeed | RoomFeed | PersonFeed
 export type FeedWords = EntryWords & {

@@ -87,7 +87,7 @@ export async function workOut(
     ...found.lines,
     meetings: found.meetings.map(touchedOf),
     cardTasks: await cardTaskLines(event.id, found.lines.seats ?? [], now, tx),
-    told: await toldLine(found.told, tx),
+    told: await toldLine(event.id, found.told, tx),
   }
   return { ...found, lines, plans, shown: digest(lines) }
 }

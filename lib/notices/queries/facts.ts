@@ -1,16 +1,14 @@
 import { PREPARED, type Tx } from "@/lib/platform/db"
 import type { NoticeFacts } from "../checks"
-import { newestPublished, REACH, saidAbout } from "./receipts"
+import { answeredCopies, REACH } from "./receipts"
 
 /** Callers check permissions. */
 export async function noticeFactsOf(eventId: string, tx: Tx): Promise<NoticeFacts> {
   const [row] = await tx.$queryRaw<{ facts: NoticeFacts }[]>`
     ${PREPARED} WITH told AS (
-      SELECT r."participationId" AS id, said.id IS NULL AS unanswered, said."seenVersion" < v.number AS outdated,
-        v.number > 1 AND coalesce(said."saidAt" < n."createdAt", true) AND ${REACH} <> 'seen' AS unseen
-      FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
-      LEFT JOIN "Presence" said ON ${saidAbout}
-      WHERE n."eventId" = ${eventId} AND n.kind = 'PUBLISHED' AND ${newestPublished}
+      SELECT r."participationId" AS id, said.id IS NULL AS unanswered, said."seenVersion" < r.number AS outdated,
+        r.number > 1 AND coalesce(said."saidAt" < n."createdAt", true) AND ${REACH} <> 'seen' AS unseen
+      FROM ${answeredCopies(eventId, null)}
     ), asked AS (
       SELECT place.id, place."personId", said.answer, said.decision, said."decidedAt" FROM "Presence" said
       JOIN "Participation" place ON place.id = said."participationId"
@@ -25,6 +23,7 @@ export async function noticeFactsOf(eventId: string, tx: Tx): Promise<NoticeFact
       'leaveOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'LEAVE'),
       'substituteOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'SUBSTITUTE'),
       'refusalUntold', ARRAY(SELECT id FROM asked WHERE decision = 'REFUSED' AND (SELECT email FROM "Person" WHERE id = "personId") = ''
+        AND NOT EXISTS (SELECT FROM "OutboxMessage" WHERE kind = 'decision' AND payload->>'pageOf' = asked.id AND "sentAt" >= "decidedAt")
         AND NOT EXISTS (SELECT FROM "PersonalLink" WHERE "participationId" = asked.id AND "lastOpenedAt" >= "decidedAt"))) AS facts`
   if (!row) throw new Error("a SELECT without FROM has one row")
   return row.facts

@@ -34,6 +34,14 @@ export type NoticeBoard = {
   mayDecide: boolean
 }
 
+/** Messages that failed by the last of their channels. Not those that somebody stopped. */
+export const GIVEN_UP = {
+  sentAt: null,
+  failedAt: { not: null },
+  fallback: { isEmpty: true },
+  OR: [{ lastError: null }, { lastError: { not: "stopped" } }],
+}
+
 /** All notices, newest first, and the state of the outbox. Null when the actor may not see the event. */
 export async function noticeBoard(actor: Actor, eventId: string): Promise<NoticeBoard | null> {
   const access = await eventFor(actor, eventId)
@@ -42,7 +50,7 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
   const maySend = maySendNotices(actor, membership)
   const notices = await db().$queryRaw<NoticeHead[]>`
     SELECT n.id, n.kind::text, v.number AS "versionNumber", n.title, n.body, n."wantsAnswer", n."answerBy", n."authorName",
-      n."createdAt", count(r.id)::int AS recipients, (count(r.id) FILTER (WHERE ${REACH} = 'none'))::int AS unreached,
+      n."createdAt", count(r.id)::int AS recipients, (count(r.id) FILTER (WHERE r."mailedAt" IS NULL AND ${REACH} = 'none'))::int AS unreached,
       count(said.id)::int AS answered
     FROM "Notice" n LEFT JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}
@@ -51,7 +59,7 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
   const ofEvent = { payload: { path: ["eventId"], equals: eventId } }
   const failed = maySend
     ? await db().outboxMessage.findMany({
-        where: { ...ofEvent, failedAt: { not: null } },
+        where: { ...ofEvent, ...GIVEN_UP },
         orderBy: { failedAt: "desc" },
         take: 200,
       })
@@ -67,7 +75,16 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
       const mail = mailPayload.safeParse(row.payload)
       if (!mail.success || !row.failedAt) return []
       const { name, to, subject } = mail.data
-      return [{ id: row.id, name, to, subject, reason: row.lastError ?? "", failedAt: row.failedAt }]
+      return [
+        {
+          id: row.id,
+          name,
+          to: row.channel === "mail" ? to : (mail.data.phone ?? ""),
+          subject,
+          reason: row.lastError ?? "",
+          failedAt: row.failedAt,
+        },
+      ]
     }),
   }
 }

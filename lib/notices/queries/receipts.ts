@@ -5,7 +5,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadPresence } from "@/lib/presence/policy"
 import { presenceOf } from "@/lib/presence/queries/presence"
-import { type Standing, standingOf } from "@/lib/presence/rules/answer"
+import { isOpen, type Standing, standingOf } from "@/lib/presence/rules/answer"
 import { awayFrom } from "@/lib/presence/rules/at-meeting"
 import type { AnswerState, DecisionState } from "@/lib/presence/schema"
 import type { Reach } from "../rules/reach"
@@ -24,6 +24,8 @@ export type ReceiptRow = {
   name: string
   category: string
   duty: string
+  rank: number | null
+  unit: string
   groupId: string | null
   groupName: string
   readAt: Date | null
@@ -49,12 +51,6 @@ export type ReceiptRow = {
 /** `askedMeetingId`: the meeting the notice asks about, if it asks about one. */
 type Raw = Omit<ReceiptRow, "standing" | "hasEmail"> & { email: string; askedMeetingId: string | null }
 
-/** SQL condition: recipient `r` of a notice about version `v` got no notice about a newer version. */
-export const newestPublished = Prisma.sql`NOT EXISTS (
-  SELECT 1 FROM "NoticeRecipient" r2
-  JOIN "Notice" n2 ON n2.id = r2."noticeId" JOIN "PlanVersion" v2 ON v2.id = n2."versionId"
-  WHERE r2."participationId" = r."participationId" AND v2.number > v.number)`
-
 /**
  * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
  * same: the event, a meeting, or what only this notice asks.
@@ -77,34 +73,51 @@ export const ANSWER_COLUMNS = Prisma.sql`said.id AS "presenceId", coalesce(said.
   coalesce(said."substitutePhone", '') AS "substitutePhone", said.decision::text,
   coalesce(said."decisionNote", '') AS "decisionNote"`
 
+/** SQL: the copies `r` of a notice `n`, or everybody's latest about the plan with its version's `number`, and the answer `said`. */
+export const answeredCopies = (eventId: string, noticeId: string | null, only?: readonly string[]) => Prisma.sql`(
+    SELECT DISTINCT ON (r."participationId") r.id, r."noticeId", r."participationId", r."readAt", r."mailedAt", v.number
+    FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
+    WHERE n."eventId" = ${eventId} AND ${noticeId === null ? Prisma.sql`n.kind = 'PUBLISHED'` : Prisma.sql`n.id = ${noticeId}`}
+      ${only ? Prisma.sql`AND r."participationId" = ANY(${only})` : Prisma.empty}
+    ORDER BY r."participationId", v.number DESC) r
+  JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "Presence" said ON ${saidAbout}`
+
+/** The same with place `pa`, person `p` and group `g`. */
+const copiesOf: typeof answeredCopies = (...which) => Prisma.sql`${answeredCopies(...which)}
+  JOIN "Participation" pa ON pa.id = r."participationId" JOIN "Person" p ON p.id = pa."personId"
+  LEFT JOIN "Group" g ON g.id = pa."groupId"`
+const IN_ORDER = Prisma.sql`ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa.category, pa."listNumber", r."participationId"`
+const LINE_COLUMNS = Prisma.sql`r."participationId", p.name, pa."groupId", coalesce(g.name, '') AS "groupName", ${REACH} AS reach,
+  CASE WHEN n."asksAbout" = 'MEETING' THEN n."meetingId" END AS "askedMeetingId"`
+
+/** Of `receiptRows` only what thousands are counted and searched by. Callers check permissions. */
+export async function receiptLines(tx: Tx, eventId: string, noticeId: string | null) {
+  type Line = Answered & Pick<Raw, "name" | "groupId" | "groupName" | "reach" | "askedMeetingId">
+  const [found] = await tx.$queryRaw<{ lines: string | null }[]>`
+    SELECT json_agg(line)::text AS lines FROM (
+      SELECT ${LINE_COLUMNS}, coalesce(said.answer::text, 'NONE') AS answer, said.decision
+      FROM ${copiesOf(eventId, noticeId)} ${IN_ORDER}) line`
+  const lines: Line[] = JSON.parse(found?.lines ?? "[]")
+  const standingIn = await standings(tx, eventId, lines[0]?.askedMeetingId ?? null)
+  return lines.map((line) => Object.assign(line, { standing: standingIn(line) }))
+}
+
 /**
  * Receipts by group and list number. `noticeId` null: for the published plan, from the latest notice each person got.
- * Callers check permissions.
+ * `only`: of these participations. Callers check permissions.
  */
 export async function receiptRows(
   tx: Tx,
   eventId: string,
   noticeId: string | null,
   phones: boolean,
+  only?: readonly string[],
 ): Promise<ReceiptRow[]> {
-  const which =
-    noticeId === null ? Prisma.sql`n.kind = 'PUBLISHED' AND ${newestPublished}` : Prisma.sql`n.id = ${noticeId}`
   const rows = await tx.$queryRaw<Raw[]>`
-    SELECT r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
-      v.number AS "noticeVersion", n."answerBy", r."participationId",
-      p.name, pa.category::text, pa.duty, pa."groupId", coalesce(g.name, '') AS "groupName", r."readAt", ${REACH} AS reach,
-      ${ANSWER_COLUMNS}, said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone, p.email,
-      CASE WHEN n."asksAbout" = 'MEETING' THEN n."meetingId" END AS "askedMeetingId"
-    FROM "NoticeRecipient" r
-    JOIN "Notice" n ON n.id = r."noticeId"
-    JOIN "Participation" pa ON pa.id = r."participationId"
-    JOIN "Person" p ON p.id = pa."personId"
-    LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
-    LEFT JOIN "Group" g ON g.id = pa."groupId"
-    LEFT JOIN "Presence" said ON ${saidAbout}
-    LEFT JOIN "User" u ON u.id = said."saidById"
-    WHERE n."eventId" = ${eventId} AND ${which}
-    ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa.category, pa."listNumber", r."participationId"`
+    SELECT ${LINE_COLUMNS}, ${ANSWER_COLUMNS}, r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
+      r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, p.unit, r."readAt",
+      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone, p.email
+    FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
   return rows.map(({ email, phone, askedMeetingId: _, ...row }) => ({
     ...row,
@@ -125,6 +138,17 @@ async function standings(tx: Tx, eventId: string, meetingId: string | null): Pro
   return (row) => awayFrom(presence, row.participationId, held)?.standing ?? standingOf(row)
 }
 
+/** Tells of a recipient whether a notice is settled by what they have said before. `meetingId`: the meeting it asks about. */
+export async function whoHasAnswered(tx: Tx, eventId: string, noticeId: string, meetingId: string | null) {
+  const rows = await tx.$queryRaw<Answered[]>`
+    SELECT r."participationId", said.answer::text, said.decision::text FROM "Notice" n
+    JOIN "NoticeRecipient" r ON r."noticeId" = n.id JOIN "Presence" said ON ${saidAbout} WHERE n.id = ${noticeId}`
+  const said = new Map(rows.map((row) => [row.participationId, row]))
+  const standingIn = await standings(tx, eventId, meetingId)
+  return (participationId: string): boolean =>
+    !isOpen(standingIn(said.get(participationId) ?? { participationId, answer: "NONE", decision: null }))
+}
+
 type Counted = { groupId: string | null; name: string; answer: AnswerState; decision: DecisionState; count: number }
 
 /**
@@ -135,13 +159,7 @@ export async function receiptTallies(eventId: string): Promise<(GroupTally & { n
   const rows = await db().$queryRaw<Counted[]>`
     SELECT pa."groupId", coalesce(g.name, '') AS name, coalesce(said.answer::text, 'NONE') AS answer,
       said.decision::text, count(*)::int AS count
-    FROM "NoticeRecipient" r
-    JOIN "Notice" n ON n.id = r."noticeId"
-    JOIN "Participation" pa ON pa.id = r."participationId"
-    LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
-    LEFT JOIN "Group" g ON g.id = pa."groupId"
-    LEFT JOIN "Presence" said ON ${saidAbout}
-    WHERE n."eventId" = ${eventId} AND n.kind = 'PUBLISHED' AND ${newestPublished}
+    FROM ${copiesOf(eventId, null)}
     GROUP BY pa."groupId", g.id, said.answer, said.decision
     ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa."groupId"`
   const names = new Map(rows.map(({ groupId, name }) => [groupId, name]))
@@ -157,6 +175,7 @@ export async function receiptsFor(
   actor: Actor,
   eventId: string,
   noticeId: string | null,
+  only?: readonly string[],
 ): Promise<ReceiptRow[] | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadPresence(actor)) return null
@@ -164,5 +183,5 @@ export async function receiptsFor(
     const notice = await db().notice.findFirst({ where: { id: noticeId, eventId }, select: { id: true } })
     if (!notice) return null
   }
-  return receiptRows(db(), eventId, noticeId, maySeePersonalData(actor, access.membership))
+  return receiptRows(db(), eventId, noticeId, maySeePersonalData(actor, access.membership), only)
 }

@@ -1,5 +1,5 @@
 import { db } from "@/lib/platform/db"
-import { newestPublished, saidAbout } from "./receipts"
+import { saidAbout } from "./receipts"
 
 /**
  * The number of open requests for leave or a substitute, by event, that this user may decide on: not those they entered,
@@ -15,12 +15,11 @@ export async function openRequests(userId: string): Promise<Map<string, number>>
   return new Map(rows.map(({ eventId, count }) => [eventId, count]))
 }
 
-/** How many people have not answered the newest published version they were sent. For callers that have asked the policy. */
+/** How many people have not answered the published plan. For callers that have asked the policy. */
 export async function unansweredCount(eventId: string): Promise<number> {
   const [row] = await db().$queryRaw<{ count: number }[]>`
-    SELECT count(*)::int AS count
-    FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
-    LEFT JOIN "Presence" said ON ${saidAbout}
-    WHERE n."eventId" = ${eventId} AND n.kind = 'PUBLISHED' AND said.id IS NULL AND ${newestPublished}`
+    SELECT count(*)::int AS count FROM (
+      SELECT DISTINCT r."participationId" FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
+      WHERE n."eventId" = ${eventId} AND n.kind = 'PUBLISHED' AND NOT EXISTS (SELECT FROM "Presence" said WHERE ${saidAbout})) silent`
   return row?.count ?? 0
 }

@@ -1,7 +1,6 @@
 type Copy = { readonly noticeId: string; readonly participationId: string }
 
-/** The outbox sends one mail for each key: one about somebody's copy of a notice, and one reminder of it on a day. */
-export const noticeKey = ({ noticeId, participationId }: Copy): string => `notice:${noticeId}:${participationId}`
+/** The outbox sends one message for each key: "notice:…" about somebody's copy of a notice, and one reminder of it on a day or at a step. */
 export const reminderKey = ({ noticeId, participationId }: Copy, day: string): string =>
   `remind:${noticeId}:${participationId}:${day}`
 

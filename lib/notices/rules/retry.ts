@@ -6,3 +6,6 @@ export function nextTry(attempts: number, now: Date): Date | null {
   const minutes = BACK_OFF_MINUTES[attempts - 1]
   return minutes === undefined ? null : new Date(now.getTime() + minutes * 60_000)
 }
+
+/** For how long a round to many people can be taken back. */
+export const UNDO_SECONDS = 30

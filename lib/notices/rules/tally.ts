@@ -15,6 +15,8 @@ const COLUMN: Record<Standing, Exclude<keyof Tally, "total">> = {
   onLeave: "away",
 }
 
+export const TALLY_COLUMNS = ["total", "attends", "away", "asked", "open"] as const
+
 const emptyTally = (): Tally => ({ total: 0, attends: 0, away: 0, asked: 0, open: 0 })
 
 /**
@@ -34,8 +36,7 @@ export function tallyByGroup(people: readonly StandingOf[]): GroupTally[] {
 
 export function sumOf(tallies: readonly Tally[]): Tally {
   const sum = emptyTally()
-  for (const tally of tallies)
-    for (const key of ["total", "attends", "away", "asked", "open"] as const) sum[key] += tally[key]
+  for (const tally of tallies) for (const key of TALLY_COLUMNS) sum[key] += tally[key]
   return sum
 }
 

@@ -35,20 +35,33 @@ export const enterAnswer = (
   fields: AnswerFields,
   now: Date,
 ): Promise<Outcome<Answered, AnswerNoticeRefusal>> =>
-  inTransaction(async (tx) => {
-    const copy = await noticeCopy(tx, recipientId)
-    const access = copy && (await eventFor(actor, copy.notice.eventId, tx))
-    if (!copy || !access) return refuse({ code: "no_such_notice" })
-    if (!maySendNotices(actor, access.membership)) return refuse({ code: "not_allowed" })
-    const { _max: newest } = await tx.planVersion.aggregate({
-      where: { eventId: access.event.id, status: "PUBLISHED" },
-      _max: { number: true },
-    })
-    return answer(tx, actor, copy, fields, newest.number, now)
+  inTransaction((tx) => enterAnswerIn(tx, actor, recipientId, fields, now))
+
+/** The same in the caller's transaction. */
+export async function enterAnswerIn(
+  tx: Tx,
+  actor: Actor,
+  recipientId: string,
+  fields: AnswerFields,
+  now: Date,
+): Promise<Outcome<Answered, AnswerNoticeRefusal>> {
+  const copy = await noticeCopy(tx, recipientId)
+  const access = copy && (await eventFor(actor, copy.notice.eventId, tx))
+  if (!copy || !access) return refuse({ code: "no_such_notice" })
+  if (!maySendNotices(actor, access.membership)) return refuse({ code: "not_allowed" })
+  const { _max: newest } = await tx.planVersion.aggregate({
+    where: { eventId: access.event.id, status: "PUBLISHED" },
+    _max: { number: true },
   })
+  return answer(tx, actor, copy, fields, newest.number, now)
+}
 
 /** What an answer to a notice is about. Two notices about one meeting, or about the event, ask only once. */
-function aboutOf({ id, asksAbout, meetingId }: NoticeCopy["notice"]): About {
+export function aboutOfNotice({
+  id,
+  asksAbout,
+  meetingId,
+}: Pick<NoticeCopy["notice"], "id" | "asksAbout" | "meetingId">): About {
   if (asksAbout === "EVENT") return { ...WHOLE_EVENT, noticeId: null }
   return asksAbout === "MEETING" && meetingId !== null
     ? { meetingId, from: null, to: null, noticeId: null }
@@ -66,7 +79,7 @@ async function answer(
   const person = await lockPresence(tx, notice.eventId, participationId)
   if (!person) return refuse({ code: "no_such_notice" })
   if (!notice.wantsAnswer) return refuse({ code: "no_answer_wanted" })
-  const said = await sayPresence(tx, actor, person, { about: aboutOf(notice), fields, seenVersion }, now)
+  const said = await sayPresence(tx, actor, person, { about: aboutOfNotice(notice), fields, seenVersion }, now)
   if (said.ok) await tx.noticeRecipient.updateMany({ where: { id, readAt: null }, data: { readAt: now } })
   return said.ok ? accept(said.value) : said
 }

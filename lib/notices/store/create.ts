@@ -1,19 +1,19 @@
-import { delegateLanguages } from "@/lib/accounts/store/language"
+import type { EventHead } from "@/lib/events/schema"
 import type { AsksAbout, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import { isOpen } from "@/lib/presence/rules/answer"
-import { receiptRows } from "../queries/receipts"
-import { composeMail } from "../rules/compose"
-import { noticeKey } from "../rules/mail-key"
-import { enqueue, type OutgoingMail } from "./outbox"
-import { withOwnPages } from "./own-page"
+import { perLanguage } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { whoHasAnswered } from "../queries/receipts"
+import { takeEarlierAlong } from "./outbox"
+import type { ToldWords } from "./tell-people"
+import { roundStart, tellPeople } from "./tell-people"
 
 export type NoticeDraft = {
-  event: { id: string; shortTitle: string; zone: string }
+  event: EventHead
+  urgent?: boolean
   kind: "PUBLISHED" | "EXPLICIT"
   versionId: string | null
   meetingId: string | null
@@ -30,15 +30,14 @@ export type NoticeCopy = {
   participationId: string
   changes: Prisma.InputJsonValue[]
   lines: (locale: Locale) => readonly string[]
+  short?: (locale: Locale) => ToldWords["short"]
 }
 
 export type SentNotice = { noticeId: string; recipients: number; mails: number }
 
-const CHUNK = 1000
-
 /**
- * Creates a notice with one copy per person (people no longer in the event are skipped) and adds mails for those with
- * an address to the outbox, each in the recipient's language, in the caller's transaction. Somebody who has answered for the same event or
+ * Creates a notice with one copy per person (people no longer in the event are skipped) and adds messages for those whom
+ * a channel reaches to the outbox, each in the recipient's language, in the caller's transaction. Somebody who has answered for the same event or
  * meeting before is told, and not asked again.
  */
 export async function createNotice(
@@ -51,51 +50,44 @@ export async function createNotice(
   const about = { kind, versionId, meetingId, asksAbout, ...draft.words(DEFAULT_LOCALE), wantsAnswer, answerBy }
   const author = { authorId: actorId(actor), authorName: actor.name, createdAt: now }
   const notice = await tx.notice.create({ data: { eventId: event.id, ...about, ...author }, select: { id: true } })
-  const people = await tx.participation.findMany({
-    where: { eventId: event.id },
-    select: { id: true, person: { select: { name: true, email: true } } },
-  })
-  const known = new Map(people.map(({ id, person }) => [id, person]))
-  const present = copies.filter((copy) => known.has(copy.participationId))
-  for (let at = 0; at < present.length; at += CHUNK) {
-    const chunk = present.slice(at, at + CHUNK)
-    const data = chunk.map(({ participationId, changes }) => ({ noticeId: notice.id, participationId, changes }))
-    await tx.noticeRecipient.createMany({ data })
+  const rows = copies.map(({ participationId, changes }) => ({ id: newId(), participationId, changes }))
+  const recipients = await tx.$executeRaw`
+    INSERT INTO "NoticeRecipient" (id, "noticeId", "participationId", changes) SELECT id, ${notice.id}, "participationId", changes
+    FROM json_populate_recordset(NULL::"NoticeRecipient", ${JSON.stringify(rows)}::json)
+    WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId") = ${event.id}`
+  const byPerson = new Map(copies.map((copy) => [copy.participationId, copy]))
+  const answered = wantsAnswer
+    ? await whoHasAnswered(tx, event.id, notice.id, asksAbout === "MEETING" ? meetingId : null)
+    : () => true
+  const shared = perLanguage((locale) => ({
+    ...draft.words(locale),
+    answerBy: answerBy && dayAndTime(answerBy, event.zone, locale),
+  }))
+  const words = (locale: Locale, id: string): ToldWords => {
+    const copy = byPerson.get(id)
+    return {
+      ...shared(locale),
+      wantsAnswer: !answered(id),
+      lines: copy?.lines(locale) ?? [],
+      short: copy?.short?.(locale) ?? { kind: "notice" },
+    }
   }
-  const mails = await enqueue(tx, await mailsOf(tx, actor, draft, notice.id, present, known), now)
-  return { noticeId: notice.id, recipients: present.length, mails }
-}
-
-async function mailsOf(
-  tx: Tx,
-  actor: Actor,
-  draft: NoticeDraft,
-  noticeId: string,
-  copies: readonly NoticeCopy[],
-  people: ReadonlyMap<string, { name: string; email: string }>,
-): Promise<OutgoingMail[]> {
-  const reachable = copies.filter((copy) => people.get(copy.participationId)?.email)
-  const { event, wantsAnswer } = draft
-  const ids = reachable.map((copy) => copy.participationId)
-  const pages = await withOwnPages(tx, actor, event.id, ids)
-  const languageOf = await delegateLanguages(tx, event.id)
-  const wording = perLanguage((locale) => ({ t: wordsFor(locale, "notices"), ...draft.words(locale) }))
-  const asked = wantsAnswer ? await openIn(tx, event.id, noticeId) : new Set()
-  const common = { eventId: event.id, eventTitle: event.shortTitle }
-  return reachable.map(({ participationId, lines }) => {
-    const { name = "", email = "" } = people.get(participationId) ?? {}
-    const pageOf = pages.has(participationId) ? participationId : null
-    const locale = languageOf(participationId)
-    const { t, title, body } = wording(locale)
-    const answerBy = draft.answerBy && dayAndTime(draft.answerBy, event.zone, locale)
-    const about = { ...common, title, body, wantsAnswer: asked.has(participationId), answerBy }
-    const payload = composeMail({ ...about, to: email, name, lines: lines(locale), pageOf }, t)
-    return { kind: "notice", dedupeKey: noticeKey({ noticeId, participationId }), payload }
-  })
-}
-
-/** Who still has to answer a notice. */
-async function openIn(tx: Tx, eventId: string, noticeId: string): Promise<Set<string>> {
-  const rows = await receiptRows(tx, eventId, noticeId, false)
-  return new Set(rows.flatMap((row) => (isOpen(row.standing) ? row.participationId : [])))
+  // The group hears only of what goes to most people.
+  const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id } }))
+  const key = `notice:${notice.id}`
+  const urgentBy = draft.urgent ? actor.name : undefined
+  const { mails } = await tellPeople(
+    tx,
+    event,
+    {
+      key,
+      to: [...byPerson.keys()],
+      words,
+      urgentBy,
+      toGroup: toMost ? about.title : undefined,
+    },
+    now,
+  )
+  if (kind === "PUBLISHED") await takeEarlierAlong(tx, event.id, key, roundStart(recipients, now), urgentBy)
+  return { noticeId: notice.id, recipients, mails }
 }

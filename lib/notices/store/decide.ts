@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/audit/store"
 import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
 import { raiseDraft } from "@/lib/events/store/draft"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -19,11 +20,11 @@ export type DecideRefusal =
   | { readonly code: "no_such_leave" }
   | { readonly code: "not_allowed" }
   | { readonly code: "entered_by_yourself" }
-  | { readonly code: "refusal_needs_reason" }
+  | { readonly code: "refusal_needs_reason" | "leave_needs_head" }
   | { readonly code: "leave_needs_approver"; readonly name: string }
   | ValueRefusal
 
-const requestRow = (tx: Tx, id: string) =>
+export const requestRow = (tx: Tx, id: string) =>
   tx.presence.findFirst({
     where: { id, endedAt: null, decision: { not: null } },
     include: {
@@ -58,30 +59,43 @@ export const decidePresence = (
     if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor))
       return refuse({ code: "entered_by_yourself" })
     if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
-    const approver = (await leaveMarks(event, tx)).get(row.id)?.approver
+    const { approver, awaitsHead } = (await leaveMarks(event, tx)).get(row.id) ?? {}
+    if (decision === "APPROVED" && awaitsHead) return refuse({ code: "leave_needs_head" })
     // What the approver entered for somebody needs a second person all the same.
     if (decision === "APPROVED" && approver && approver.id !== actorId(actor) && approver.id !== row.saidById)
       return refuse({ code: "leave_needs_approver", name: approver.name })
     if (row.decision === decision && row.decisionNote === note) return accept({ eventId: event.id })
-    const substitute = await substituteAfter(tx, actor, row, decision)
-    if (!substitute.ok) return substitute
-    const by = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now }
-    const substituteId = substitute.value
-    await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
-    if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
-    if (isAway(standingOf(row)) !== isAway(standingOf({ ...row, decision }))) await raiseDraft(tx, event.id)
-    const { participationId, participation } = row
-    const told = { participationId, person: participation.person, note, requestId: row.id }
-    await tellDecision(tx, actor, event, { ...told, body: wordsOf(row, decision, event.zone) }, now)
-    await writeAudit(tx, actor, {
-      eventId: event.id,
-      action: "presence.decide",
-      subject: { kind: "participation", id: participationId, title: participation.person.name },
-      before: { decision: row.decision },
-      after: { answer: row.answer, decision, note },
-    })
-    return accept({ eventId: event.id })
+    return writeDecision(tx, actor, event, row, { decision, note }, now)
   })
+
+/** Writes a decision and tells the person. Callers have locked the person and checked who may. */
+export async function writeDecision(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  row: Request,
+  { decision, note }: DecisionFields,
+  now: Date,
+): Promise<Outcome<{ eventId: string }, ValueRefusal>> {
+  const substitute = await substituteAfter(tx, actor, row, decision)
+  if (!substitute.ok) return substitute
+  const by = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now }
+  const substituteId = substitute.value
+  await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
+  if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
+  if (isAway(standingOf(row)) !== isAway(standingOf({ ...row, decision }))) await raiseDraft(tx, event.id)
+  const { participationId, participation } = row
+  const told = { participationId, note, requestId: row.id }
+  await tellDecision(tx, event, { ...told, body: wordsOf(row, decision, event.zone) }, now)
+  await writeAudit(tx, actor, {
+    eventId: event.id,
+    action: "presence.decide",
+    subject: { kind: "participation", id: participationId, title: participation.person.name },
+    before: { decision: row.decision },
+    after: { answer: row.answer, decision, note },
+  })
+  return accept({ eventId: event.id })
+}
 
 /** The substitute's place on the list after the decision: only an approved one has any. */
 async function substituteAfter(
@@ -96,7 +110,7 @@ async function substituteAfter(
   return put.ok ? accept(put.value.id) : put
 }
 
-type Told = Parameters<typeof tellDecision>[3]
+type Told = Parameters<typeof tellDecision>[2]
 
 function wordsOf(row: Request, decision: DecisionFields["decision"], zone: string): Told["body"] {
   const part = partOf(scopeOf(row))

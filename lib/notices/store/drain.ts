@@ -1,114 +1,145 @@
-import { linkPathNow } from "@/lib/accounts/store/link-rows"
-import { DAY } from "@/lib/kernel/day-minutes"
-import { accept } from "@/lib/kernel/outcome"
+import { addMinutes } from "date-fns"
+import { linkPathsNow } from "@/lib/accounts/store/link-rows"
+import { noteChannel } from "@/lib/channels/store"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { SendingChannel } from "@/lib/kernel/channels"
+import { CHANNEL_LIMITS } from "@/lib/kernel/channels"
+import { pick } from "@/lib/kernel/pick"
+import { storable } from "@/lib/kernel/storable"
 import { baseUrl } from "@/lib/platform/base-url"
-import { db, inTransaction } from "@/lib/platform/db"
+import type { Mail, MailTransport, SendResult } from "@/lib/platform/channels/sender"
+import { NotSent } from "@/lib/platform/channels/sender"
+import { db } from "@/lib/platform/db"
 import { log } from "@/lib/platform/log"
-import { type MailTransport, messageIdFor } from "@/lib/platform/mail"
-import { copyOfKey } from "../rules/mail-key"
-import { withOwnPage } from "../rules/own-page"
+import { messageIdFor } from "@/lib/platform/mail"
+import { ownPageMark, withOwnPage } from "../rules/own-page"
 import { nextTry } from "../rules/retry"
-import { type MailPayload, mailPayload } from "../schema"
+import type { MailPayload } from "../schema"
+import { mailPayload } from "../schema"
+import { giveUp, markSent } from "./settle"
+import type { TakenMessage } from "./take"
+import { heldUntil, LOCK_MINUTES, takeMessages } from "./take"
 
-const BATCH = 20
-/** After this time a row locked by a dead process can be sent by another one. */
-const LOCK_MINUTES = 10
+const MAIL_BATCH = 20
 /** A slow batch is left this long before others may take its rows, longer than one message can take. */
 const SPARE_MINUTES = 2
-/** A server that takes no mail is asked again after this time. */
+/** Minutes after which a channel that takes nothing is asked again, and after which its messages go on by their next channel. */
 const SERVER_MINUTES = 1
+const PATIENCE = 10
 
-const after = (now: Date, minutes: number): Date => new Date(now.getTime() + minutes * 60_000)
-
-type Taken = { id: string; dedupeKey: string; payload: unknown; attempts: number }
 export type Drained = { sent: number; retried: number; failed: number }
 
+/** Leaves these messages to a later round. They have used none of the quota. */
+async function putBack(rows: readonly TakenMessage[], nextTryAt: Date): Promise<void> {
+  await db().outboxMessage.updateMany({
+    where: { id: { in: rows.map(({ id }) => id) }, sentAt: null },
+    data: { lockedUntil: null, takenAt: null, nextTryAt },
+  })
+}
+
+/** Sends the waiting messages of a channel that cannot be used by their next one: the urgent ones, or all. */
+export const passOver = (channel: SendingChannel, reason: string, all: boolean, now: Date): Promise<void> =>
+  giveUp(
+    Prisma.sql`channel = ${channel} AND "sentAt" IS NULL AND fallback <> '{}' AND coalesce("lockedUntil" < ${now}, true)
+    AND (coalesce("lastError" = ${reason}, false) OR "nextTryAt" <= ${now}) AND (${all} OR "urgentBy" IS NOT NULL)`,
+    reason,
+    now,
+  )
+
 /**
- * Sends all due messages, at least once. Rows are selected with SKIP LOCKED and marked before sending, so two processes
- * never send the same row. If a process dies after sending, the message is repeated with the same Message-ID, which
- * lets receivers recognise it. Temporary failures are retried (rules/retry.ts); after that `failedAt` is set. A server
- * that takes no mail at all ends the round, and costs no message one of its attempts. `clock` is read anew for every
- * message, because a round can take long.
+ * Sends all due messages of a channel that its quota allows. Two processes never take the same row. A message whose fate is unknown
+ * is repeated only where the other side recognises a repeat (CHANNEL_LIMITS). Temporary failures are retried (rules/retry.ts); what
+ * fails goes on by the person's next channel. A channel that takes nothing ends the round, and costs no message one of its attempts.
+ * `clock` is read anew for every message, because a round can take long. `perMinute`: the office's own limit, 0 for none.
  */
-export async function drainOutbox(clock: () => Date, transport: MailTransport): Promise<Drained> {
+export async function drainOutbox(
+  clock: () => Date,
+  transport: MailTransport,
+  channel: SendingChannel = "mail",
+  perMinute = 0,
+): Promise<Drained> {
   const drained: Drained = { sent: 0, retried: 0, failed: 0 }
+  // Others are taken one by one, so that a crash leaves at most one in doubt.
+  const most = channel === "mail" ? MAIL_BATCH : 1
   for (;;) {
     const taken = clock()
-    const batch = await take(taken)
+    const batch = await takeMessages(
+      channel,
+      most,
+      Math.min(perMinute || Infinity, CHANNEL_LIMITS[channel].perMinute),
+      taken,
+    )
+    const payloads = batch.map(({ payload }) => mailPayload.safeParse(payload).data)
+    const paths = await linkPathsNow(payloads.flatMap((payload) => payload?.pageOf ?? []))
     for (const [index, row] of batch.entries()) {
-      const left = batch.slice(index)
-      if (clock() >= after(taken, LOCK_MINUTES - SPARE_MINUTES)) {
-        await putBack(left, clock())
+      if (clock() >= addMinutes(taken, LOCK_MINUTES - SPARE_MINUTES)) {
+        await putBack(batch.slice(index), clock())
         break
       }
-      const result = await deliver(row, clock(), transport)
-      if (result === "down") {
-        await putBack(left, after(clock(), SERVER_MINUTES))
-        return { ...drained, retried: drained.retried + left.length }
+      const payload = payloads[index]
+      const later = payload && (await heldUntil(channel, row, payload, clock()))
+      if (later) {
+        await putBack([row], later)
+        continue
       }
-      drained[result] += 1
+      const mail = payload && mailOf(channel, row.id, payload, paths.get(payload.pageOf ?? ""))
+      const inDoubt =
+        row.unsureAt && clock().getTime() - row.unsureAt.getTime() >= CHANNEL_LIMITS[channel].knowsRepeats * 60_000
+      const result =
+        mail && !inDoubt
+          ? await transport.send(mail)
+          : new NotSent("never", inDoubt ? "unsure" : "field_missing").result
+      if (!result.sent && result.fault === "server") {
+        await channelDown(channel, batch.slice(index), result.reason, clock())
+        return { ...drained, retried: drained.retried + batch.length - index }
+      }
+      drained[await settle(row, result, clock())] += 1
+      if (result.sent && drained.sent === 1) await noteChannel(channel, null, clock())
+      if (!result.sent && result.fault === "unsure") {
+        await channelDown(channel, [], result.reason, clock())
+        return drained
+      }
     }
-    if (batch.length < BATCH) return drained
+    if (batch.length < most) return drained
   }
 }
 
-/** Leaves these messages to a later round. */
-async function putBack(rows: readonly Taken[], nextTryAt: Date): Promise<void> {
-  const where = { id: { in: rows.map(({ id }) => id) }, sentAt: null }
-  await db().outboxMessage.updateMany({ where, data: { lockedUntil: null, nextTryAt } })
+async function channelDown(
+  channel: SendingChannel,
+  left: readonly TakenMessage[],
+  said: string,
+  now: Date,
+): Promise<void> {
+  const reason = storable(said).slice(0, 500)
+  log.error("mail_server", { channel, reason })
+  await db().outboxMessage.updateMany({ where: { id: left[0]?.id ?? "" }, data: { lastError: reason } })
+  await putBack(left, addMinutes(now, SERVER_MINUTES))
+  await passOver(channel, reason, addMinutes(await noteChannel(channel, reason, now), PATIENCE) <= now, now)
 }
 
-/**
- * Marks due messages as being sent, and returns them. Moments further ahead than any of ours come from before the clock was
- * set back, and do not count: no message is put off for longer than a day.
- */
-async function take(now: Date): Promise<Taken[]> {
-  const until = after(now, LOCK_MINUTES)
-  const stale = after(now, 2 * LOCK_MINUTES)
-  const beyond = after(now, DAY)
-  return db().$queryRaw<Taken[]>`
-    UPDATE "OutboxMessage" SET "lockedUntil" = ${until}
-    WHERE id IN (
-      SELECT id FROM "OutboxMessage"
-      WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${beyond})
-        AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${stale})
-      ORDER BY "nextTryAt", id
-      LIMIT ${BATCH}
-      FOR UPDATE SKIP LOCKED
-    )
-    RETURNING id, "dedupeKey", payload, attempts`
+/** The message as it leaves, with the address of the recipient's page, which is in no table. Null when it has no words for this channel. */
+function mailOf(channel: SendingChannel, id: string, payload: MailPayload, path: string | undefined): Mail | null {
+  const { to, phone, pageOf = "", text, short } = payload
+  const page = path && baseUrl() + path
+  const shared = { ...pick(payload, ["subject", "values", "calendar"]), page, messageId: messageIdFor(id) }
+  if (channel === "mail") return { ...shared, to, text: withOwnPage(text, pageOf, page ?? null) }
+  return short ? { ...shared, to: phone || to, text: short.replaceAll(ownPageMark(pageOf), page ?? "").trim() } : null
 }
 
-/** The text with the address of the recipient's page, which is in no table. */
-async function textOf({ text, pageOf }: MailPayload): Promise<string> {
-  if (!pageOf) return text
-  const path = await linkPathNow(pageOf)
-  return withOwnPage(text, pageOf, path && `${baseUrl()}${path}`)
-}
-
-async function deliver(row: Taken, now: Date, transport: MailTransport): Promise<keyof Drained | "down"> {
-  const parsed = mailPayload.safeParse(row.payload)
-  const result = parsed.success
-    ? await transport.send({ ...parsed.data, text: await textOf(parsed.data), messageId: messageIdFor(row.id) })
-    : { sent: false as const, fault: "message" as const, permanent: true, reason: "malformed message" }
-  const attempts = row.attempts + 1
-  const where = { id: row.id, sentAt: null }
+async function settle(row: TakenMessage, result: SendResult, now: Date): Promise<keyof Drained> {
   if (result.sent) {
-    const copy = copyOfKey(row.dedupeKey)
-    await inTransaction(async (tx) => {
-      await tx.outboxMessage.updateMany({ where, data: { attempts, sentAt: now, lockedUntil: null, lastError: null } })
-      if (copy) await tx.noticeRecipient.updateMany({ where: { ...copy, mailedAt: null }, data: { mailedAt: now } })
-      return accept(null)
-    })
+    await markSent(row, result.providerId ?? null, now)
     return "sent"
   }
-  if (result.fault === "server") {
-    log.error("mail_server", { reason: result.reason })
-    await db().outboxMessage.updateMany({ where, data: { lastError: result.reason.slice(0, 500) } })
-    return "down"
-  }
-  const next = result.permanent ? null : nextTry(attempts, now)
-  const data = { attempts, lockedUntil: null, lastError: result.reason.slice(0, 500) }
-  await db().outboxMessage.updateMany({ where, data: next ? { ...data, nextTryAt: next } : { ...data, failedAt: now } })
+  const attempts = row.attempts + 1
+  // With another channel at hand nobody waits for hours.
+  const hopeless = (result.fault === "message" && result.permanent) || (row.fallback.length > 0 && attempts > 2)
+  const next = hopeless ? null : nextTry(attempts, now)
+  const again = next && { nextTryAt: next, lockedUntil: null, lastError: storable(result.reason).slice(0, 500) }
+  await db().outboxMessage.updateMany({
+    where: { id: row.id, sentAt: null },
+    data: { ...again, attempts, unsureAt: row.unsureAt ?? (result.fault === "unsure" ? now : null) },
+  })
+  if (!next) await giveUp(Prisma.sql`id = ${row.id} AND "sentAt" IS NULL`, result.reason, now)
   return next ? "retried" : "failed"
 }

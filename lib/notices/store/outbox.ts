@@ -1,10 +1,21 @@
 import { Prisma } from "@/lib/generated/prisma/client"
+import type { SendingChannel } from "@/lib/kernel/channels"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
 import type { MailPayload } from "../schema"
 
-export type OutgoingMail = { kind: string; dedupeKey: string; payload: MailPayload }
+export type OutgoingMail = {
+  kind: string
+  dedupeKey: string
+  payload: MailPayload
+  channel?: SendingChannel
+  fallback?: SendingChannel[]
+  round?: string
+  urgentBy?: string
+  orderKey?: string
+  nextTryAt?: Date
+}
 
 /**
  * Adds messages to the outbox in the caller's transaction, so they are sent only if the change is committed. Messages
@@ -12,15 +23,38 @@ export type OutgoingMail = { kind: string; dedupeKey: string; payload: MailPaylo
  */
 export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Date): Promise<number> {
   if (messages.length === 0) return 0
-  const { count } = await tx.outboxMessage.createMany({ data: rowsOf(messages, now), skipDuplicates: true })
-  return count
+  const rows = messages.map((message) => ({ ...message, id: newId() }))
+  return tx.$executeRaw`
+      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt")
+      SELECT id, kind, "dedupeKey", payload, "urgentBy", "orderKey", coalesce(channel, 'mail'), coalesce(fallback, '{}'), coalesce(round, ''),
+        coalesce("nextTryAt", ${now}), ${now}
+      FROM json_populate_recordset(NULL::"OutboxMessage", ${JSON.stringify(rows)}::json) ON CONFLICT DO NOTHING`
 }
 
-/** The same as one part of a WITH statement (insertRows). */
+/** The same for plain mails, as one part of a WITH statement (insertRows). */
 export const enqueueWith = (messages: readonly OutgoingMail[], now: Date, after: Prisma.Sql): Prisma.Sql =>
   messages.length === 0
     ? Prisma.empty
     : Prisma.sql`${insertRows("OutboxMessage", rowsOf(messages, now), after)} ON CONFLICT DO NOTHING`
+
+/**
+ * Lets the changes of the plan that still wait for the people of a round leave when it does, and so before it. Else an older time could
+ * arrive in the morning, after the urgent message that replaced it.
+ */
+export async function takeEarlierAlong(
+  tx: Tx,
+  eventId: string,
+  round: string,
+  start: Date,
+  urgentBy: string | undefined,
+): Promise<void> {
+  // IS TRUE makes the database hash the round once, whatever it believes about its size.
+  await tx.$executeRaw`
+    UPDATE "OutboxMessage" SET "urgentBy" = coalesce("urgentBy", ${urgentBy ?? null}), "nextTryAt" = least("nextTryAt", ${start})
+    WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused AND round < ${round}
+      AND round = ANY(ARRAY(SELECT 'notice:' || id FROM "Notice" WHERE "eventId" = ${eventId} AND kind = 'PUBLISHED'))
+      AND (payload->>'pageOf' IN (SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE round = ${round})) IS TRUE`
+}
 
 /** How long mails are kept, in days: what was sent until nobody asks about it, what failed until somebody has seen it. */
 const KEPT = { sent: 30, failed: 180 }

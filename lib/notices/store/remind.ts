@@ -1,18 +1,21 @@
-import { delegateLanguages } from "@/lib/accounts/store/language"
 import { writeAudit } from "@/lib/audit/store"
+import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
-import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
 import { isOpen } from "@/lib/presence/rules/answer"
+import type { ReceiptRow } from "../queries/receipts"
 import { receiptRows } from "../queries/receipts"
-import { composeMail } from "../rules/compose"
 import { reminderKey } from "../rules/mail-key"
 import { publishedWords } from "../rules/published"
 import { eventForNotices, type NoticeRefusal } from "./open"
-import { enqueue } from "./outbox"
-import { withOwnPages } from "./own-page"
+import type { ToldWords } from "./tell-people"
+import { tellPeople } from "./tell-people"
 
 /** `mails`: added to the outbox now. `already`: reminded today. `byPhone`: without an address. */
 export type Reminded = { mails: number; already: number; byPhone: number }
@@ -34,38 +37,41 @@ export const remindOpen = (
     const notice = noticeId === null ? null : await tx.notice.findFirst({ where: { id: noticeId, eventId } })
     if (noticeId !== null && !notice) return refuse({ code: "no_such_notice" })
     const open = (await receiptRows(tx, eventId, noticeId, false)).filter((row) => isOpen(row.standing))
-    const reachable = open.filter((row) => row.hasEmail)
-    const ids = reachable.map((row) => row.participationId)
-    const people = await tx.participation.findMany({
-      where: { id: { in: ids } },
-      select: { id: true, person: { select: { email: true } } },
-    })
-    const email = new Map(people.map((row) => [row.id, row.person.email]))
-    const pages = await withOwnPages(tx, actor, eventId, ids)
-    const languageOf = await delegateLanguages(tx, eventId)
-    const wording = perLanguage((locale) => wordsFor(locale, "notices"))
-    const day = dayOf(now, event.zone)
-    const messages = reachable.map((row) => {
-      const locale = languageOf(row.participationId)
-      const t = wording(locale)
-      const title = row.noticeVersion === null ? row.noticeTitle : publishedWords(row.noticeVersion, t).title
-      const ask = {
-        eventId,
-        eventTitle: event.shortTitle,
-        to: email.get(row.participationId) ?? "",
-        name: row.name,
-        title: t("reminder.title", { title }),
-        body: t("reminder.body", { title }),
-        lines: [],
-        pageOf: pages.has(row.participationId) ? row.participationId : null,
-        answerBy: row.answerBy && dayAndTime(row.answerBy, event.zone, locale),
-        wantsAnswer: true,
-      }
-      return { kind: "reminder", dedupeKey: reminderKey(row, day), payload: composeMail(ask, t) }
-    })
-    const mails = await enqueue(tx, messages, now)
-    const result = { mails, already: messages.length - mails, byPhone: open.length - reachable.length }
+    const result = await remindRows(tx, event, open, { occasion: dayOf(now, event.zone), turn: 1 }, now)
     const subject = { kind: "notice", id: noticeId ?? eventId, title: notice?.title ?? event.title }
     await writeAudit(tx, actor, { eventId, action: "notice.remind", subject, after: result })
     return accept(result)
   })
+
+/** Reminds these people once for an occasion, by the channel after their first (`turn`). */
+export async function remindRows(
+  tx: Tx,
+  event: EventHead,
+  open: readonly ReceiptRow[],
+  { occasion, turn }: { occasion: string; turn: number },
+  now: Date,
+): Promise<Reminded> {
+  const rows = new Map(open.map((row) => [row.participationId, row]))
+  const words = (locale: Locale, id: string): ToldWords => {
+    const { noticeVersion, noticeTitle = "", answerBy } = rows.get(id) ?? {}
+    const t = wordsFor(locale, "notices")
+    const title = noticeVersion ? publishedWords(noticeVersion, t).title : noticeTitle
+    return {
+      title: t("reminder.title", { title }),
+      body: t("reminder.body", { title }),
+      lines: [],
+      wantsAnswer: true,
+      answerBy: answerBy ? dayAndTime(answerBy, event.zone, locale) : null,
+      short: { kind: "reminder" },
+    }
+  }
+  const keyOf = (participationId: string) =>
+    reminderKey({ participationId, noticeId: rows.get(participationId)?.noticeId ?? "" }, occasion)
+  const { mails, reached } = await tellPeople(
+    tx,
+    event,
+    { key: `reminder:${newId()}`, keyOf, to: [...rows.keys()], words, turn },
+    now,
+  )
+  return { mails, already: reached - mails, byPhone: open.length - reached }
+}

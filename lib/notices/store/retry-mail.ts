@@ -2,13 +2,21 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor, SystemActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
+import { GIVEN_UP } from "../queries/notices"
 import { mailPayload } from "../schema"
 import { eventForNotices, type NoticeRefusal } from "./open"
 
 export type RetryRefusal = NoticeRefusal | { readonly code: "no_such_message" }
 
 /** A new series of attempts, with the same Message-ID. */
-const again = (now: Date) => ({ failedAt: null, attempts: 0, nextTryAt: now, lockedUntil: null })
+const again = (now: Date) => ({
+  failedAt: null,
+  attempts: 0,
+  nextTryAt: now,
+  lockedUntil: null,
+  unsureAt: null,
+  providerId: null,
+})
 
 /** 重新发送: sends a failed mail again, or all of the event (`messageId` null). Returns how many. */
 export const retryMail = (
@@ -20,7 +28,7 @@ export const retryMail = (
   inTransaction(async (tx) => {
     const access = await eventForNotices(tx, actor, eventId)
     if (!access.ok) return access
-    const failed = { failedAt: { not: null }, payload: { path: ["eventId"], equals: eventId } }
+    const failed = { ...GIVEN_UP, payload: { path: ["eventId"], equals: eventId } }
     const rows = await tx.outboxMessage.findMany({ where: { ...failed, ...(messageId ? { id: messageId } : {}) } })
     const [first] = rows
     if (!first) return refuse({ code: "no_such_message" })
@@ -39,7 +47,7 @@ export const retryMail = (
 /** For whoever runs the server, once the mail server works again: sends all failed mails of all events. Returns how many. */
 export const retryAllMail = (operator: SystemActor, now: Date): Promise<Outcome<number>> =>
   inTransaction<Outcome<number>>(async (tx) => {
-    const { count } = await tx.outboxMessage.updateMany({ where: { failedAt: { not: null } }, data: again(now) })
+    const { count } = await tx.outboxMessage.updateMany({ where: GIVEN_UP, data: again(now) })
     const subject = { kind: "mail", id: "all", title: "" }
     if (count > 0) await writeAudit(tx, operator, { action: "mail.retry", subject, after: { count } })
     return accept(count)

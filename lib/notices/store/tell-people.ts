@@ -1,62 +1,124 @@
 import { delegateLanguages } from "@/lib/accounts/store/language"
+import { makeMissingLinks } from "@/lib/accounts/store/link-rows"
+import { routedPeople } from "@/lib/channels/queries"
 import type { EventHead } from "@/lib/events/schema"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
+import type { ShortKind } from "@/lib/events/schema/notices"
 import type { Locale } from "@/lib/kernel/locale"
-import { listedPeople } from "@/lib/people/queries/participants"
+import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
+import { inChunks } from "@/lib/platform/in-chunks"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { MailAsk } from "../rules/compose"
 import { composeMail } from "../rules/compose"
+import { ownPageMark } from "../rules/own-page"
+import { UNDO_SECONDS } from "../rules/retry"
+import { shortDetail, shortText } from "../rules/short"
 import type { OutgoingMail } from "./outbox"
 import { enqueue } from "./outbox"
-import { withOwnPages } from "./own-page"
+
+/** From so many people on, messages wait for UNDO_SECONDS. */
+const MASS = 20
+
+/** What one person is told. `short`: the kind of its short text, with what only that kind has. */
+export type ToldWords = Pick<MailAsk, "title" | "body" | "lines"> &
+  Partial<Pick<MailAsk, "answerBy" | "wantsAnswer">> & {
+    short?: { kind: ShortKind; gist?: string; when?: string; where?: string }
+  }
 
 type Telling = {
-  /** Names the occasion, its noun first ("duty:…"). Nobody gets two mails for one key. */
+  /** Names the round, its noun first ("duty:…"). Nobody gets two messages for one key. */
   readonly key: string
+  readonly keyOf?: (id: string) => string
   /** Participation ids. */
   readonly to: readonly (string | null | undefined)[]
-  readonly words: (locale: Locale, id: string) => Pick<MailAsk, "title" | "body" | "lines">
+  readonly words: (locale: Locale, id: string) => ToldWords
+  /** Who answers for sending it in quiet hours. */
+  readonly urgentBy?: string
+  /** Begins with each person's second channel, or third …, because the first brought no answer. */
+  readonly turn?: number
+  /** How many others the round has already. */
+  readonly among?: number
+  /** What the robot of the group says, where there is one. It must name nobody. */
+  readonly toGroup?: string
 }
 
+/** When a round to so many people begins. */
+export const roundStart = (people: number, now: Date): Date =>
+  new Date(now.getTime() + (people >= MASS ? UNDO_SECONDS * 1000 : 0))
+
 /**
- * Puts a mail to each of these people into the outbox, in their language and with their own page. Returns the number of new
- * mails, and the names of those who have no address and must be called.
+ * Puts a message to each of these people into the outbox: by their first channel, in their language, with their own page.
+ * Returns the number of new messages, and the names of those whom no channel reaches.
  */
 export async function tellPeople(
   tx: Tx,
   event: EventHead,
-  { key, to, words }: Telling,
+  { key, keyOf, to, words, urgentBy, turn = 0, among = 0, toGroup }: Telling,
   now: Date,
-): Promise<{ mails: number; toCall: string[] }> {
-  const people = await listedPeople(event.id, tx, [...new Set(to.flatMap((id) => id ?? []))])
-  const reached = people.filter(({ email }) => email !== "")
-  const toCall = people.filter(({ email }) => email === "").map(({ name }) => name)
-  if (reached.length === 0) return { mails: 0, toCall }
-  const pages = await withOwnPages(
+): Promise<{ mails: number; reached: number; toCall: string[] }> {
+  const { id: eventId, shortTitle, zone, settings } = event
+  const { open, people } = await routedPeople(
     tx,
-    THE_PROGRAM,
-    event.id,
+    eventId,
+    to.flatMap((id) => id ?? []),
+  )
+  const reached = people.filter(({ route }) => route.length > 0)
+  await makeMissingLinks(
+    tx,
+    eventId,
     reached.map(({ id }) => id),
   )
-  const languageOfPerson = await delegateLanguages(tx, event.id)
-  const mails = reached.map(({ id, name, email }): OutgoingMail => {
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const wording = perLanguage((locale) => wordsFor(locale, "notices"))
+  const quiet = { zone, ...pick(settings.limits, ["quietFrom", "quietTo"]) }
+  const round = {
+    kind: key.split(":")[0] ?? "",
+    round: key,
+    urgentBy,
+    nextTryAt: roundStart(people.length + among, now),
+  }
+  const messageTo = ({ id, name, email, phone, route }: (typeof people)[number]): OutgoingMail => {
     const locale = languageOfPerson(id)
-    const ask = {
-      ...words(locale, id),
-      eventId: event.id,
-      eventTitle: event.shortTitle,
-      to: email,
+    const t = wording(locale)
+    const { short: { kind = "other", gist, ...more } = {}, ...said } = words(locale, id)
+    const mail = composeMail(
+      { answerBy: null, wantsAnswer: false, ...said, eventId, eventTitle: shortTitle, to: email, name, pageOf: id },
+      t,
+    )
+    const values = {
       name,
-      pageOf: pages.has(id) ? id : null,
-      answerBy: null,
-      wantsAnswer: false,
+      event: shortTitle,
+      title: said.title,
+      detail: shortDetail(said.lines.length > 0 ? said.lines : [gist || said.body || said.title], t),
     }
-    return {
-      kind: key.split(":")[0] ?? "",
-      dedupeKey: `${key}:${id}`,
-      payload: composeMail(ask, wordsFor(locale, "notices")),
+    const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
+    const forPhones = route.some((one) => one !== "mail") && {
+      phone,
+      quiet,
+      values,
+      short: shortText(template, { ...values, ...more, link: ownPageMark(id) }),
     }
-  })
-  return { mails: await enqueue(tx, mails, now), toCall }
+    const [channel, ...fallback] = [...route.slice(turn % route.length), ...route.slice(0, turn % route.length)]
+    return { ...round, channel, fallback, dedupeKey: keyOf?.(id) ?? `${key}:${id}`, payload: { ...mail, ...forPhones } }
+  }
+  if (toGroup && open.has("robot")) {
+    const text = `${shortTitle} ${toGroup}`
+    await enqueue(
+      tx,
+      [
+        {
+          ...round,
+          channel: "robot",
+          dedupeKey: `robot:${key}`,
+          payload: { eventId, quiet, text, short: text, subject: toGroup, to: "", name: "" },
+        },
+      ],
+      now,
+    )
+  }
+  return {
+    reached: reached.length,
+    mails: await inChunks(reached, messageTo, (some) => enqueue(tx, some, now)),
+    toCall: people.filter(({ route }) => !route.some((kind) => open.has(kind))).map(({ name }) => name),
+  }
 }

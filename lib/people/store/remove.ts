@@ -20,7 +20,17 @@ export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boole
   const none = { none: {} }
   const tasks = { ownedTasks: none, helpedTasks: none, backedTasks: none, ledTasks: none, ownedAreas: none }
   const duty = { shifts: none, dutyMember: null, dutyLeave: none, ownedPlans: none, backedPlans: none }
-  const said = { receipts: none, presence: none, links: none, substitutes: none, represents: none, standsForId: null }
+  const said = {
+    channelChoice: null,
+    unitReply: null,
+    unitAgents: none,
+    receipts: none,
+    presence: none,
+    links: none,
+    substitutes: none,
+    represents: none,
+    standsForId: null,
+  }
   const where = {
     id: { in: [...ids] },
     seats: none,

@@ -1,5 +1,8 @@
 import type { EventHead } from "@/lib/events/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
+import { participantsOf } from "@/lib/people/queries/participants"
+import { isHead } from "@/lib/people/rules/heads"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayDecidePresence } from "../policy"
 import { judgeLeave } from "../rules/leave-rules"
@@ -21,6 +24,8 @@ export async function leaveApprovers(eventId: string, tx: Tx = db()): Promise<{ 
 export type LeaveMarks = {
   readonly late: boolean
   readonly unlisted: boolean
+  /** The head of delegation has yet to agree. */
+  readonly awaitsHead: boolean
   readonly approver?: { readonly id: string; readonly name: string }
 }
 
@@ -30,6 +35,7 @@ export async function leaveMarks(event: EventHead, tx: Tx = db()): Promise<Map<s
     where: { participation: { eventId: event.id }, answer: "LEAVE", endedAt: null, noticeId: null },
     include: { meeting: { select: { startsAt: true } } },
   })
+  const withHeads = new Set((await awaitingHeads(event, tx)).map(({ id }) => id))
   const named = event.settings.attendance.longLeaveApproverId
   const approver = named === "" ? undefined : (await leaveApprovers(event.id, tx)).find(({ id }) => id === named)
   const requests = rows.map((row) => ({ ...row, scope: scopeOf(row), meetingStart: row.meeting?.startsAt ?? null }))
@@ -40,7 +46,42 @@ export async function leaveMarks(event: EventHead, tx: Tx = db()): Promise<Map<s
   return new Map(
     requests.map((request) => {
       const { long, ...marks } = judgeLeave(request, granted.get(request.participationId) ?? [], event)
-      return [request.id, { ...marks, approver: long ? approver : undefined }]
+      return [request.id, { ...marks, awaitsHead: withHeads.has(request.id), approver: long ? approver : undefined }]
     }),
   )
+}
+
+/**
+ * The requests for leave that a delegation has to agree to first, each with those who may: its head, and whoever acts for the head.
+ * A head's own go straight to the secretariat. Callers check permissions.
+ */
+export async function awaitingHeads({ id: eventId, settings }: EventHead, tx: Tx = db()) {
+  if (!settings.notices.headsFirst) return []
+  const rows = await tx.presence.findMany({
+    where: {
+      participation: { eventId },
+      answer: "LEAVE",
+      decision: "PENDING",
+      endorsedBy: "",
+      endedAt: null,
+      noticeId: null,
+    },
+    include: { meeting: { select: { title: true } } },
+    orderBy: { id: "asc" },
+  })
+  if (rows.length === 0) return []
+  const [people, agents] = await Promise.all([
+    participantsOf(eventId, tx),
+    tx.unitAgent.findMany({ where: { eventId, role: "approver" } }),
+  ])
+  const heads = people.filter(isHead)
+  return rows.flatMap((row) => {
+    const person = listedAs(people, row.participationId)
+    const head = person?.groupId && heads.find(({ groupId }) => groupId === person.groupId)
+    if (!person || !head || head === person) return []
+    const acting = agents.flatMap(({ unit, participationId }) =>
+      unit === person.groupName && participationId !== person.id ? participationId : [],
+    )
+    return { ...row, name: person.name, unit: person.groupName, approvers: [head.id, ...acting] }
+  })
 }

@@ -48,6 +48,8 @@ export async function sayPresence(
   const { receipt, changed } = decided.value
   if (before && !changed) {
     await tx.presence.update({ where: { id: before.id }, data: { seenVersion: ask.seenVersion } })
+    // Said again, it is no longer only their unit's word, which the unit could change.
+    await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
     return accept({ eventId, presenceId: before.id, changed })
   }
   if (before) await end(tx, eventId, before, now)

@@ -1,7 +1,9 @@
 import type { Say } from "next-intl"
+import { channelOrder } from "@/lib/channels/schema"
 import { seatWords } from "@/lib/itineraries/rules/change-words"
 import { entriesFormat } from "@/lib/itineraries/schema/itinerary"
 import type { DelegateActor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
@@ -11,6 +13,8 @@ import { maskedPhone } from "@/lib/people/rules/masked-phone"
 import { FIELD_NAMES, fieldOf } from "@/lib/people/schema/fields"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { replyText } from "@/lib/units/rules/replies"
+import { callResult, unitReply } from "@/lib/units/schema"
 import type { HandedOutCopy } from "../schema"
 import { handOutsAbout } from "./hand-outs"
 import type { WholePerson } from "./person"
@@ -43,6 +47,7 @@ export async function heldAbout(
     othersOf(person, words),
     attendanceHeld(person, words),
     dutyHeld(ids, words),
+    contactHeld(ids, words),
   ]
   return [...(await Promise.all(parts)).flat(), ...copies]
 }
@@ -193,4 +198,36 @@ async function dutyHeld(ids: string[], { locale }: Words): Promise<HeldLine[]> {
     `${stamp(one.startsAt)} – ${stamp(one.endsAt)}`,
     "role" in one ? messageOfData(t, `roles.${one.role}`) : t("leave"),
   ])
+}
+
+/** What their unit said, calls to them, and the channels they chose. */
+async function contactHeld(ids: string[], { locale }: Words): Promise<HeldLine[]> {
+  const t = wordsFor(locale, "units")
+  const channels = wordsFor(locale, "channels")
+  const where = { participationId: { in: ids } }
+  const [replies, calls, choices] = await Promise.all([
+    db().unitReply.findMany({ where }),
+    db().phoneCall.findMany({ where: { recipient: where, result: { not: "calling" } } }),
+    db().channelChoice.findMany({ where }),
+  ])
+  return [
+    ...replies.map(({ at, content }): HeldLine => [t("title"), stamp(at), replyText(unitReply.parse(content), t)]),
+    ...calls.map(
+      ({ at, result, note }): HeldLine => [
+        t("calls.title"),
+        stamp(at),
+        `${t(`calls.results.${callResult.parse(result)}`)} ${note}`,
+      ],
+    ),
+    ...choices.map(
+      (one): HeldLine => [
+        channels("own"),
+        "",
+        listed(
+          channelOrder.parse(one.channels).map((kind) => channels(`kinds.${kind}`)),
+          locale,
+        ),
+      ],
+    ),
+  ]
 }

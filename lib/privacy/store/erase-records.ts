@@ -27,7 +27,11 @@ const TEXTS = [
   { table: "AgendaItem", columns: ["title", "speaker"], of: ofMeetings },
   { table: "Notice", columns: ["title", "body"], of: inEvents },
   { table: "NoticeRecipient", columns: ["changes"], of: ofNotices },
-  { table: "Presence", columns: ["reason", "substituteName", "decidedByName", "decisionNote"], of: ofPeople },
+  {
+    table: "Presence",
+    columns: ["reason", "substituteName", "decidedByName", "saidByName", "endorsedBy", "decisionNote"],
+    of: ofPeople,
+  },
   { table: "LateChange", columns: ["subjectName"], of: inEvents },
   { table: "Itinerary", columns: ["entries", "changes"], of: ofVersions },
   { table: "Task", columns: ["title", "standard", "result", "doneBy"], of: inEvents },
@@ -44,6 +48,13 @@ const TEXTS = [
     table: "IncidentEntry",
     columns: ["who", "text", "authorName"],
     of: Prisma.sql`"incidentId" IN (SELECT id FROM "Incident" WHERE ${inEvents})`,
+  },
+  { table: "Letter", columns: ["content", "paper"], of: inEvents },
+  { table: "UnitReply", columns: ["content", "authorName"], of: ofPeople },
+  {
+    table: "PhoneCall",
+    columns: ["note"],
+    of: Prisma.sql`"recipientId" IN (SELECT id FROM "NoticeRecipient" WHERE ${ofNotices})`,
   },
   { table: "Wording", columns: ["text"], of: inEvents },
   { table: "GateClosing", columns: ["reason"], of: ofMeetings },
@@ -65,7 +76,7 @@ const TEXTS = [
   { table: "Waiver", columns: ["reason"], of: inEvents },
 ] as const
 
-const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures", "content"])
+const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures", "content", "paper"])
 const LIST_COLUMNS = new Set(["steps"])
 const name = (text: string): Prisma.Sql => Prisma.raw(`"${text}"`)
 

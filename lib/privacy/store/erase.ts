@@ -43,6 +43,7 @@ async function erase(tx: Tx, actor: Actor, { eventId, participationId }: PersonA
   await eraseSteps(tx, eventIds, [...who.ids, ...details, ...(who.shared ? [] : [who.name])])
   await eraseFromAudit(tx, eventIds, who, details)
   await eraseMessages(tx, participationIds, details)
+  await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
   await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
   await tx.occupancy.deleteMany({ where: { subjectKind: "PERSON", subjectId: person.personId } })
   await tx.participation.deleteMany({ where: { id: { in: participationIds } } })

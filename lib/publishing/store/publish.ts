@@ -1,15 +1,24 @@
 import { writeAudit } from "@/lib/audit/store"
 import { mayRunEvent } from "@/lib/events/policy"
 import type { EventHead } from "@/lib/events/schema"
+import { lockForDay } from "@/lib/events/store/lock"
+import { inviteByMail } from "@/lib/invitations/store/send"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
 import { changeWords, startsOf } from "@/lib/itineraries/rules/change-words"
+import { placeOf } from "@/lib/itineraries/rules/diff"
 import { decideStep } from "@/lib/itineraries/rules/flow"
 import type { PersonalVersion } from "@/lib/itineraries/rules/sequence"
+import type { Change, ItineraryEntry } from "@/lib/itineraries/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { Recent } from "@/lib/kernel/recent"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { maySendNotices } from "@/lib/notices/policy"
 import { publishedWords } from "@/lib/notices/rules/published"
 import { createNotice } from "@/lib/notices/store/create"
+import { dryRun } from "@/lib/notices/store/rounds"
+import type { ToldWords } from "@/lib/notices/store/tell-people"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { checkLocked, type StepRefusal } from "./check"
@@ -73,9 +82,16 @@ export async function publish(
   const number = (last?.number ?? 0) + 1
   const parts = await writeItineraries(tx, versionId, last)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
-  await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
+  const { urgent } = await tx.planVersion.update({ where: { id: versionId }, data, select: { urgent: true } })
   const affected = parts.filter(([, part]) => part.changes.length > 0)
-  const mails = affected.length === 0 ? 0 : await tell(tx, actor, event, { versionId, number, now, answerBy }, affected)
+  const mails =
+    affected.length === 0 ? 0 : await tell(tx, actor, event, { versionId, number, now, answerBy, urgent }, affected)
+  await inviteByMail(
+    tx,
+    event,
+    parts.map(([id, part]) => [id, part.revised]),
+    now,
+  )
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {
     eventId: event.id,
@@ -89,11 +105,17 @@ export async function publish(
 async function tell(
   tx: Tx,
   actor: Actor,
-  event: { id: string; shortTitle: string; zone: string },
-  about: { versionId: string; number: number; now: Date; answerBy: Date | null },
+  event: EventHead,
+  about: { versionId: string; number: number; now: Date; answerBy: Date | null; urgent: boolean },
   affected: readonly [string, PersonalVersion][],
 ): Promise<number> {
   const wording = perLanguage((locale) => wordsFor(locale, "changes"))
+  // Thousands are told the same.
+  const said = new Recent<string>(1000)
+  const lineOf = (change: Change, entries: readonly ItineraryEntry[], locale: Locale): string => {
+    const key = locale + JSON.stringify(change)
+    return said.get(key) ?? said.set(key, changeWords(change, wording(locale), event.zone, locale, startsOf(entries)))
+  }
   const first = about.number === 1
   const draft = {
     event,
@@ -105,12 +127,37 @@ async function tell(
     wantsAnswer: true,
     answerBy: about.answerBy,
     now: about.now,
+    urgent: about.urgent,
   }
   const copies = affected.map(([participationId, { changes, entries }]) => ({
     participationId,
     changes,
-    lines: (locale: Locale) =>
-      first ? [] : changes.map((change) => changeWords(change, wording(locale), event.zone, locale, startsOf(entries))),
+    short(locale: Locale): ToldWords["short"] {
+      if (changes[0]?.code !== "person_added") return { kind: "change" }
+      const next = entries.find(
+        ({ cancelled, away, startsAt }) => !cancelled && !away && new Date(startsAt) > about.now,
+      )
+      return next?.room
+        ? { kind: "plan", when: dayAndTime(new Date(next.startsAt), event.zone, locale), where: placeOf(next) }
+        : undefined
+    },
+    lines: (locale: Locale) => (first ? [] : changes.map((change) => lineOf(change, entries, locale))),
   }))
   return (await createNotice(tx, actor, draft, copies)).mails
 }
+
+/** What publishing the proposed version would send and cost. Nothing is kept. Refusals: nobody_chosen, and those of `lockForDay`. */
+export const tryPublishing = (actor: Actor, { eventId, name }: { eventId: string; name: string }, now: Date) =>
+  dryRun(async (tx) => {
+    const access = await lockForDay(tx, actor, eventId, maySendNotices)
+    if (!access.ok) return access
+    const version = await tx.planVersion.findFirst({
+      where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
+      select: { id: true },
+    })
+    const done = version && (await publish(tx, actor, access.value.event, version.id, now, null))
+    const notice = version && (await tx.notice.findFirst({ where: { versionId: version.id } }))
+    return done && notice
+      ? accept({ noticeId: notice.id, recipients: done.affected })
+      : refuse({ code: "nobody_chosen" })
+  }, name)

@@ -4,8 +4,7 @@ import { type EarlierPart, follow, type PersonalVersion } from "@/lib/itinerarie
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/itineraries/schema/itinerary"
 import type { Tx } from "@/lib/platform/db"
-
-const CHUNK = 500
+import { inChunks } from "@/lib/platform/in-chunks"
 
 type Last = { readonly id: string; readonly snapshot: PlanSnapshot }
 
@@ -24,31 +23,43 @@ export async function writeItineraries(
   )
   const touched = last ? touchedPeople(last.snapshot, plan) : new Set(plan.people.map(({ id }) => id))
   const fresh = itinerariesOf(plan, touched)
-  const earlier = last ? await earlierParts(tx, last, touched) : new Map<string, EarlierPart>()
+  const earlier = last ? await earlierParts(tx, last, touched) : new Map<string, () => EarlierPart>()
   const ids = [...new Set([...fresh.keys(), ...earlier.keys()])]
-  const parts = ids.map((id): [string, PersonalVersion] => [id, follow(earlier.get(id) ?? null, fresh.get(id) ?? null)])
   if (last)
     await tx.$executeRaw`
       INSERT INTO "Itinerary" ("versionId", "participationId", entries, changes)
       SELECT ${versionId}, "participationId", entries, '[]'::jsonb FROM "Itinerary"
       WHERE "versionId" = ${last.id} AND "participationId" <> ALL(${ids})`
-  for (let at = 0; at < parts.length; at += CHUNK) {
-    const rows = parts.slice(at, at + CHUNK).map(([participationId, { entries, changes }]) => ({
+  const parts: [string, PersonalVersion][] = []
+  const rowOf = (participationId: string): string => {
+    const part = follow(earlier.get(participationId)?.() ?? null, fresh.get(participationId) ?? null)
+    parts.push([participationId, part])
+    return JSON.stringify({
       versionId,
       participationId,
-      entries: entriesFormat.freeze(entries),
-      changes: changesFormat.freeze(changes),
-    }))
-    await tx.$executeRaw`
-      INSERT INTO "Itinerary" SELECT * FROM jsonb_populate_recordset(NULL::"Itinerary", ${JSON.stringify(rows)}::jsonb)`
+      entries: entriesFormat.freeze(part.entries),
+      changes: changesFormat.freeze(part.changes),
+    })
   }
+  await inChunks(
+    ids,
+    rowOf,
+    (rows) => tx.$executeRaw`
+      INSERT INTO "Itinerary" SELECT * FROM jsonb_populate_recordset(NULL::"Itinerary", ${`[${rows.join()}]`}::jsonb)`,
+  )
   return parts
 }
 
-async function earlierParts(tx: Tx, last: Last, people: ReadonlySet<string>): Promise<Map<string, EarlierPart>> {
+/** Each part is opened when it is asked for. */
+async function earlierParts(tx: Tx, last: Last, people: ReadonlySet<string>): Promise<Map<string, () => EarlierPart>> {
   const listed = new Set(last.snapshot.people.map(({ id }) => id))
-  const rows = await tx.$queryRaw<{ id: string; entries: unknown }[]>`
-    SELECT "participationId" AS id, entries FROM "Itinerary"
+  const rows = await tx.$queryRaw<{ id: string; entries: string }[]>`
+    SELECT "participationId" AS id, entries::text FROM "Itinerary"
     WHERE "versionId" = ${last.id} AND "participationId" = ANY(${[...people]})`
-  return new Map(rows.map(({ id, entries }) => [id, { entries: entriesFormat.open(entries), listed: listed.has(id) }]))
+  return new Map(
+    rows.map(({ id, entries }) => [
+      id,
+      () => ({ entries: entriesFormat.open(JSON.parse(entries)), listed: listed.has(id) }),
+    ]),
+  )
 }

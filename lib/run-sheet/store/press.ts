@@ -28,6 +28,7 @@ const AHEAD = 1000
 /** Tells those on duty, and whoever answers for what the delay touches, when the meeting will end. */
 async function tellOfDelay(
   tx: Tx,
+  actor: Actor,
   event: EventHead,
   sheet: LiveSheet,
   marks: readonly RunPress[],
@@ -44,7 +45,7 @@ async function tellOfDelay(
     )
     return { title: t("mail", { title: sheet.title, time: timeOf(new Date(end), event.zone) }), body: "", lines }
   }
-  return (await tellPeople(tx, event, { key: `delay:${newId()}`, to, words }, now)).toCall
+  return (await tellPeople(tx, event, { key: `delay:${newId()}`, to, words, urgentBy: actor.name }, now)).toCall
 }
 
 /**
@@ -94,7 +95,7 @@ export async function pressSteps(
         await writeAudit(tx, actor, { eventId, action: `script.${kind}`, subject })
     return accept(
       made.some(({ kind }) => kind === "told")
-        ? { toCall: await tellOfDelay(tx, access.event, live.sheet, all, now) }
+        ? { toCall: await tellOfDelay(tx, actor, access.event, live.sheet, all, now) }
         : {},
     )
   })

@@ -1,3 +1,4 @@
+import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import { firstStrokes } from "@/lib/people/rules/name-order"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatGiven, SeatHold, SeatingCustoms, SeatReason } from "../schema"
@@ -16,9 +17,6 @@ export type InsideOrder = {
   rotateMembers: boolean
   customs: SeatingCustoms
 }
-
-export const isHead = (person: Pick<Participant, "duty">): boolean => /^(代表团)?团长$/u.test(person.duty)
-export const isDeputyHead = (person: Pick<Participant, "duty">): boolean => /副团长$/u.test(person.duty)
 
 /**
  * Seats one delegation in its block: the head in front, then deputy heads, people who need an exit near one, everybody

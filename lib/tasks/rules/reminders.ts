@@ -1,7 +1,7 @@
+import { quietMinutesLeft } from "@/lib/events/rules/quiet"
 import type { EventHead } from "@/lib/events/schema"
-import type { LimitSettings } from "@/lib/events/schema/limits"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, midnightOf, minuteOfDay, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, midnightOf } from "@/lib/kernel/zoned"
 import type { TaskRecord } from "../schema"
 import { isOverdue } from "./key-tasks"
 import { isUnaccepted } from "./task"
@@ -18,11 +18,6 @@ const ESCALATE = 2 * 3_600_000
 /** What is due sooner (milliseconds) is told even in the quiet hours. */
 const PRESSING = 2 * 3_600_000
 
-function isQuiet(now: Date, zone: Zone, { quietFrom, quietTo }: LimitSettings): boolean {
-  const hour = minuteOfDay(now, zone) / 60
-  return quietFrom <= quietTo ? quietFrom <= hour && hour < quietTo : hour >= quietFrom || hour < quietTo
-}
-
 /**
  * Who is told what about a task now, the most pressing last. `told`: the marks of earlier reminders, with their times in
  * milliseconds. The owner always hears before the leading official does.
@@ -35,7 +30,11 @@ export function remindersFor(
 ): TaskReminder[] {
   const { ownerId, leaderId, dueAt, assignedAt } = task
   const left = dueAt ? Date.parse(dueAt) - now.getTime() : Number.POSITIVE_INFINITY
-  if (!ownerId || task.status === "DONE" || (isQuiet(now, zone, settings.limits) && Math.abs(left) > PRESSING))
+  if (
+    !ownerId ||
+    task.status === "DONE" ||
+    (quietMinutesLeft(settings.limits, zone, now) > 0 && Math.abs(left) > PRESSING)
+  )
     return []
   const given = `${ownerId} ${assignedAt}`
   const toOwner = (why: TaskReminder["why"], mark: string): TaskReminder => ({ to: ownerId, why, mark })

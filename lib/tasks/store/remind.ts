@@ -55,7 +55,9 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   for (const { told, mark } of due) told[mark] = now.getTime()
   const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
   await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
-  return (await tellPeople(tx, event, { key: `task:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)).mails
+  return (
+    await tellPeople(tx, event, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
+  ).mails
 }
 
 /** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { calendarOf } from "@/lib/itineraries/templates/calendar"
-import { writeIcs } from "@/lib/itineraries/templates/ics"
+import { writeIcs } from "@/lib/platform/ics"
 import { entry, seat } from "./entries"
 
 const words = {

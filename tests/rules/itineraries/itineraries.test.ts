@@ -128,7 +128,11 @@ describe("following on the version before", () => {
   it("tells of a person's going once, and of their return", () => {
     const gone = follow(listed(entry()), null)
     expect(gone).toMatchObject({ entries: [{ removed: true, sequence: 1 }], changes: [{ code: "person_removed" }] })
-    expect(follow({ entries: gone.entries, listed: false }, null)).toEqual({ entries: gone.entries, changes: [] })
+    expect(follow({ entries: gone.entries, listed: false }, null)).toEqual({
+      entries: gone.entries,
+      revised: [],
+      changes: [],
+    })
     const back = follow({ entries: gone.entries, listed: false }, [entry()])
     expect(back).toMatchObject({ entries: [{ sequence: 2 }], changes: [{ code: "person_added" }] })
   })

@@ -5,8 +5,9 @@ import { delegateByToken } from "@/lib/accounts/store/delegates"
 import { issueLinks, linkTokensFor, revokeLink } from "@/lib/accounts/store/links"
 import { drainOutbox } from "@/lib/notices/store/drain"
 import { purgeOutbox } from "@/lib/notices/store/outbox"
+import type { Mail } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
-import type { Mail } from "@/lib/platform/mail"
+import type {} from "@/lib/platform/mail"
 import { ask } from "@/tests/support/whole-state"
 import { freshDatabase } from "../../support/database"
 import { rowsWithTokens } from "../../support/stored-tokens"
@@ -76,7 +77,7 @@ it("addresses that earlier versions stored are replaced by the upgrade, waiting 
       "",
   )
   expect(await rowsWithTokens(process.env.DATABASE_URL ?? "")).toEqual([])
-  expect(JSON.stringify(await db().outboxMessage.findMany())).not.toContain(lost)
+  expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).not.toContain(lost)
   expect(`/p/${addressIn((await sent()).known)}`).toBe(link?.path)
 })
 

@@ -2,6 +2,7 @@ import { accountInputs } from "./inputs-accounts"
 import { commandInputs } from "./inputs-command"
 import { dayInputs } from "./inputs-day"
 import { meetingInputs } from "./inputs-meetings"
+import { noticeInputs } from "./inputs-notices"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
 import { readinessInputs } from "./inputs-readiness"
@@ -36,4 +37,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...dayInputs,
   ...readinessInputs,
   ...commandInputs,
+  ...noticeInputs,
 }

@@ -1,10 +1,15 @@
 import { linkToken, linkTokenHash } from "@/lib/accounts/rules/link-token"
 import { AREAS } from "@/lib/events/schema"
+import { planFormat } from "@/lib/itineraries/schema/plan"
 import type { Role } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
+import { bigHall } from "@/tests/support/paper-plan"
+import { sessionPlan } from "@/tests/support/paper-session"
 import { asOwner } from "../database"
 import { makeRoomsWorld } from "./rooms-world"
+
+const EMPTY_PLAN = planFormat.freeze(sessionPlan([], bigHall(1, 2)))
 
 const id = (n: number): string => `00000000-0000-7000-8000-${String(n).padStart(12, "0")}`
 
@@ -189,7 +194,9 @@ async function makePaperwork(): Promise<void> {
   const payload = { to: "a@example.cn", subject: "通知", text: "请到会", eventId, name: "人员甲" }
   const failedAt = new Date()
   await db().outboxMessage.create({ data: { id: WORLD.mailId, kind: "mail", dedupeKey: "mail", payload, failedAt } })
-  await db().planVersion.create({ data: { id: WORLD.versionId, eventId, draftRevision: 0, snapshot: {}, ...author } })
+  await db().planVersion.create({
+    data: { id: WORLD.versionId, eventId, draftRevision: 0, snapshot: EMPTY_PLAN, ...author },
+  })
   const frozen = { format: 1, people: [], seats: [] }
   await db().seatingRelease.create({
     data: { id: WORLD.releaseId, planId: WORLD.planId, number: 1, planRevision: 0, snapshot: frozen, ...author },

@@ -32,6 +32,7 @@ export const FLOORS: readonly (readonly string[])[] = [
   // Plans proposed by search.
   ["arrangement"],
   ["seating"],
+  ["channels"],
   ["notices"],
   // Rooms of the ordinary week; whoever is concerned is told through the outbox of the notices.
   ["bookings"],
@@ -42,6 +43,9 @@ export const FLOORS: readonly (readonly string[])[] = [
   // The day itself goes by the published version.
   ["attendance"],
   ["votes", "absences"],
+  // What follows a notice: calendars, units that answer for their people, and the official paper.
+  ["invitations", "units"],
+  ["letters"],
   ["duty"],
   // Both tell whoever is on duty.
   ["incidents", "run-sheet"],

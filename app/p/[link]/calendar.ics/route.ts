@@ -14,6 +14,7 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
   if (!delegate || !part) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "delegate")
   const text = calendarOf({
+    alarmMinutes: part.event.settings.notices.alarmMinutes,
     participationId: delegate.participationId,
     entries: part.entries,
     publishedAt: part.version?.publishedAt ?? new Date(0),

@@ -12,7 +12,7 @@ import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
 import { finishTaskAsk } from "@/lib/tasks/schema"
 import { acceptOwnTasks, finishTask } from "@/lib/tasks/store/work"
 import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
-import { DAY_FORMS } from "./day-forms"
+import { channelsForm, DAY_FORMS, UNIT_FORMS } from "./work-forms"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
 
@@ -64,6 +64,8 @@ const finish = delegateForm(
 /** Forms that lead back to another page than the first. */
 export const PAGE_OF_FORM: Partial<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(DAY_FORMS).map((name) => [name, "/day"])),
+  ...Object.fromEntries(Object.keys(UNIT_FORMS).map((name) => [name, "/unit"])),
+  channels: "/channels",
   "check-in": "/check-in",
   "accept-tasks": "/tasks",
   "finish-task": "/tasks",
@@ -71,6 +73,8 @@ export const PAGE_OF_FORM: Partial<Record<string, string>> = {
 
 const forms = {
   ...DAY_FORMS,
+  ...UNIT_FORMS,
+  channels: channelsForm,
   "accept-tasks": acceptTasks,
   "finish-task": finish,
   "check-in": checkIn,

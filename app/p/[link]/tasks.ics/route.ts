@@ -1,6 +1,6 @@
 import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { type IcsEntry, writeIcs } from "@/lib/itineraries/templates/ics"
 import { clock } from "@/lib/platform/clock"
+import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownTasks } from "@/lib/tasks/queries/tasks"

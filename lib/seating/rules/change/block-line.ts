@@ -1,6 +1,6 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { LineHead } from "../../schema/change"
-import { isHead } from "../delegation"
 import { strokeRanks } from "../name-order"
 import { memberShift, movedOn, turnOf } from "../rotation/turn"
 import { zoneOrder } from "../zone"

@@ -1,6 +1,6 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { SeatMove } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
-import { isHead } from "../delegation"
 import { type Breach, closeTo, headsBehind, isLone, KEPT, notTogether, splitBlock } from "./breaches"
 import type { Sitting } from "./placed"
 import type { Requirements } from "./requirements"

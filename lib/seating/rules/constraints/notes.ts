@@ -1,7 +1,7 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatHallInput, SeatingNote, SeatReserve } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
-import { isHead } from "../delegation"
 import { hasTarget } from "./near"
 import type { Company } from "./who-where"
 

@@ -1,9 +1,9 @@
 import { oncePer } from "@/lib/kernel/recent"
+import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { SeatHallInput } from "../../schema"
 import type { Where, Who } from "../../schema/constraint"
-import { isDeputyHead, isHead } from "../delegation"
 import { stagePeople } from "../stage-people"
 
 /** The participants of a meeting, their properties, and who belongs on the stage. */

@@ -1,9 +1,9 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatTaken } from "../../schema"
 import { headsBehind, notTogether, splitBlock, tooClose } from "../constraints/breaches"
 import { judgePlaced } from "../constraints/judge"
 import { membersOf, type Placed, placedOf } from "../constraints/placed"
-import { isHead } from "../delegation"
 import { type Chosen, domainOf, type Ground } from "./ground"
 
 /** The remaining steps, shared by all searches for one answer. */

@@ -1,9 +1,9 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { InfeasibleFact } from "../../schema/infeasible"
 import { partsOf } from "../constraints/hall-index"
 import { membersOf } from "../constraints/placed"
 import { reservesWanted } from "../constraints/reserves"
-import { isHead } from "../delegation"
 import { type Chosen, domainOf, type Ground } from "./ground"
 
 /**

@@ -1,9 +1,9 @@
+import { isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { Constraint } from "../../schema/constraint"
 import { isLone, notTogether, tooClose } from "../constraints/breaches"
 import { membersOf, type Placed } from "../constraints/placed"
 import type { SeatRule } from "../constraints/seat-rules"
-import { isHead } from "../delegation"
 import { type Block, blockCosts, type Touched } from "./block-costs"
 
 /** A person moves to another seat. Several changes can form one step. */

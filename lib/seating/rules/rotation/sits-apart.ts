@@ -1,6 +1,6 @@
+import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatingSettings } from "../../schema"
-import { isDeputyHead, isHead } from "../delegation"
 
 /** True when the person's seat does not depend on rotation: a head in front, or somebody who needs a certain seat. */
 export const sitsApart = (

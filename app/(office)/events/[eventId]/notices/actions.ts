@@ -1,15 +1,38 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { enterAnswerAsk, noticeInput, remindAsk, retryMailAsk } from "@/lib/notices/schema"
+import { chooseChannelsAsk } from "@/lib/channels/schema"
+import { chooseChannels } from "@/lib/channels/store"
+import { inviteEverybody } from "@/lib/invitations/store/send"
+import { draftLetterAsk, editLetterAsk, letterAsk, signLetterAsk } from "@/lib/letters/schema"
+import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/letters/store/letters"
+import {
+  dryRunOf,
+  enterAnswerAsk,
+  noticeInput,
+  noticeSettingsAsk,
+  remindAsk,
+  retryMailAsk,
+  steerRoundAsk,
+} from "@/lib/notices/schema"
 import { enterAnswer } from "@/lib/notices/store/answer"
 import { decidePresence } from "@/lib/notices/store/decide"
 import { remindOpen } from "@/lib/notices/store/remind"
 import { retryMail } from "@/lib/notices/store/retry-mail"
-import { sendNotice } from "@/lib/notices/store/send"
-import { formAction } from "@/lib/platform/action"
+import { dryRun, saveNoticeSettings, steerRound } from "@/lib/notices/store/rounds"
+import { sendNotice, writeNotice } from "@/lib/notices/store/send"
+import { formAction, timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { decideAsk } from "@/lib/presence/schema"
+import { tryPublishing } from "@/lib/publishing/store/publish"
+import { templateAsk } from "@/lib/tasks/schema"
+import { previewUpload } from "@/lib/units/queries/units"
+import { callAsk, endorseAsk, repliesAsk, repliesFileAsk, settleReplyAsk, unitAgentAsk } from "@/lib/units/schema"
+import { endorseLeave, setUnitAgent } from "@/lib/units/store/agents"
+import { recordCall } from "@/lib/units/store/chase"
+import { settleReply, takeReplies } from "@/lib/units/store/replies"
 
 const again = () => refresh()
 
@@ -42,4 +65,39 @@ export const retryMailAction = formAction(
   retryMailAsk,
   (actor, ask) => retryMail(actor, ask.eventId, ask.messageId, clock.now()),
   again,
+)
+
+export const tryNoticeAction = timedAction("notice.check", noticeInput.extend(dryRunOf), (actor, ask, now) =>
+  dryRun((tx) => writeNotice(tx, actor, ask, now), ask.name),
+)
+export const tryPublishingAction = timedAction(
+  "version.check",
+  templateAsk.extend(dryRunOf),
+  runAside("lib/publishing/store/publish", { tryPublishing }),
+)
+export const steerRoundAction = timedAction("mail.update", steerRoundAsk, steerRound, again)
+export const noticeSettingsAction = timedAction("event.settings", noticeSettingsAsk, saveNoticeSettings, again)
+export const chooseChannelsAction = timedAction("channel.choose", chooseChannelsAsk, chooseChannels, again)
+export const inviteEverybodyAction = timedAction(
+  "mail.send",
+  templateAsk,
+  runAside("lib/invitations/store/send", { inviteEverybody }, { writes: true }),
+  again,
+)
+
+export const unitAgentAction = timedAction("unit.liaison", unitAgentAsk, setUnitAgent, again)
+export const previewRepliesAction = timedAction("receipt.import", repliesFileAsk, async (actor, { eventId, file }) =>
+  previewUpload(actor, eventId, file, await currentLocale()),
+)
+export const takeRepliesAction = timedAction("receipt.update", repliesAsk, takeReplies, again)
+export const settleReplyAction = timedAction("receipt.check", settleReplyAsk, settleReply, again)
+export const endorseLeaveAction = timedAction("leave.check", endorseAsk, endorseLeave, again)
+export const recordCallAction = timedAction("receipt.call", callAsk, recordCall, again)
+
+export const draftLetterAction = timedAction("letter.create", draftLetterAsk, draftLetter, again)
+export const editLetterAction = timedAction("letter.update", editLetterAsk, editLetter, again)
+export const signLetterAction = timedAction("letter.sign", signLetterAsk, signLetter, again)
+export const sendLetterAction = timedAction("letter.send", letterAsk, sendLetter, again)
+export const tryLetterAction = timedAction("letter.check", letterAsk.extend(dryRunOf), (actor, ask, now) =>
+  dryRun((tx) => writeLetterNotice(tx, actor, ask, now), ask.name),
 )

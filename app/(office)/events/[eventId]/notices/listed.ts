@@ -67,8 +67,9 @@ export const requestsIn = (
     .filter(({ decision }) => decision === "PENDING")
     .map((one) => {
       const { id, name, groupName, saidById } = one
-      const { late, unlisted, approver } = marks.get(id) ?? {}
+      const { late, unlisted, approver, awaitsHead } = marks.get(id) ?? {}
       const notes = [
+        awaitsHead && words.t("awaitsHead"),
         late && words.t("leaveLate"),
         unlisted && words.t("leaveUnlisted"),
         approver && words.t("leaveApprover", { name: approver.name }),

@@ -11,22 +11,23 @@ import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { mayIssueLinks } from "@/lib/accounts/policy"
+import { openChannels } from "@/lib/channels/queries"
+import { offeredChannels } from "@/lib/channels/rules"
 import { maySeePersonalData } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { Locale } from "@/lib/kernel/locale"
+import { receiptDesk } from "@/lib/notices/queries/desk"
 import { noticeBoard } from "@/lib/notices/queries/notices"
-import { receiptsFor } from "@/lib/notices/queries/receipts"
 import { tallyReach } from "@/lib/notices/rules/reach"
-import { receiptPage } from "@/lib/notices/rules/receipt-page"
 import { sumOf, tallyByGroup } from "@/lib/notices/rules/tally"
 import { receiptQuery, receiptView } from "@/lib/notices/schema/receipt-view"
-import { knownSearchKey } from "@/lib/people/queries/search-keys"
 import { requireActor } from "@/lib/platform/auth"
-import { mailIsSetUp } from "@/lib/platform/mail"
 import { askedIn } from "@/lib/presence/queries/asked"
 import { leaveMarks } from "@/lib/presence/queries/leave-rules"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
+import { NoticeTabs } from "./notice-tabs"
+import { UndoSending } from "./undo-sending"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
 
@@ -38,16 +39,14 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const view = receiptView.parse(await searchParams)
-  const [access, board, asked] = await Promise.all([
+  const [access, board, asked, desk] = await Promise.all([
     eventFor(actor, eventId),
     noticeBoard(actor, eventId),
     askedIn(actor, eventId),
+    receiptDesk(actor, eventId, view),
   ])
-  // The plan, or the newest notice before one is published.
-  const ofPlan = board?.notices.some(({ kind }) => kind === "PUBLISHED")
-  const noticeId = view.notice || (ofPlan ? null : (board?.notices[0]?.id ?? null))
-  const receipts = await receiptsFor(actor, eventId, noticeId)
-  if (!access || !board || !receipts || !asked) notFound()
+  if (!access || !board || !asked || !desk) notFound()
+  const { noticeId, receipts, page } = desk
   const t = await getTranslations("notices")
   const { zone } = board.event
   const selected = board.notices.find((notice) => notice.id === noticeId)
@@ -55,7 +54,6 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const groupNames = new Map(receipts.map((row) => [row.groupId, row.groupName]))
   const groups = [...groupNames].map(([id, name]) => ({ id, name }))
   const words = { t, zone, locale: (await getLocale()) as Locale }
-  const page = receiptPage(receipts, view, knownSearchKey)
   const list = { ...page, rows: page.rows.map((row) => listed(row, asked, words)) }
   const ownId = access.event.settings.leaveNeedsSecondPerson ? actor.id : null
   const requests = requestsIn(asked, ownId, await leaveMarks(access.event), words)
@@ -81,8 +79,10 @@ export default async function NoticesPage({ params, searchParams }: Props) {
           ) : null
         }
       />
+      <NoticeTabs access={access} here="receipts" />
       <div className="flex flex-col gap-4">
-        {mailIsSetUp() ? null : (
+        <UndoSending eventId={eventId} />
+        {offeredChannels(await openChannels()).length > 0 ? null : (
           <Callout tone="amber" title={t("noMail")}>
             {t("noMailBody")} {board.waiting > 0 ? t("waiting", { count: board.waiting }) : null}
           </Callout>
@@ -145,9 +145,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
             </Panel>
           </div>
         ) : null}
-        {board.failed.length > 0 ? (
-          <FailedMails eventId={eventId} failed={board.failed} retry={retryMailAction} />
-        ) : null}
+        {board.failed.length > 0 && <FailedMails eventId={eventId} failed={board.failed} retry={retryMailAction} />}
         {board.notices.length > 0 ? <SentList eventId={eventId} zone={zone} notices={board.notices} /> : null}
       </div>
     </>

@@ -7,16 +7,20 @@ import { OpenProposal } from "@/components/itinerary/open-proposal"
 import { PublishButtons } from "@/components/itinerary/publish-buttons"
 import { ReleaseList } from "@/components/itinerary/release-list"
 import { VersionHistory } from "@/components/itinerary/version-history"
+import { DryRunButton } from "@/components/notices/dry-run-button"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState } from "@/components/ui/panel"
 import { findingWords } from "@/lib/checks/queries/words"
+import { eventFor } from "@/lib/events/queries/access"
 import { draftSince } from "@/lib/itineraries/queries/draft-since"
 import { momentLabel } from "@/lib/kernel/zoned"
+import { maySendNotices } from "@/lib/notices/policy"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { compareVersions, publishDesk } from "@/lib/publishing/queries/desk"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
+import { tryPublishingAction } from "../notices/actions"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ from?: string; to?: string }> }
@@ -75,6 +79,11 @@ export default async function PublishPage({ params, searchParams }: Props) {
       />
       <div className="flex flex-col gap-4">
         {open ? <OpenProposal version={open} zone={zone} own={actor.id === open.authorId} later={later} /> : null}
+        {open && maySendNotices(actor, (await eventFor(actor, eventId))?.membership ?? null) ? (
+          <div>
+            <DryRunButton action={tryPublishingAction} input={{ eventId }} />
+          </div>
+        ) : null}
         <FindingsPanel
           event={event}
           findings={[...blockers, ...warnings, ...waived]}

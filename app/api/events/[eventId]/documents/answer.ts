@@ -32,11 +32,15 @@ export async function answerWith(request: Request, print: Print | null): Promise
   if (!print) return sorry("bad_ask")
   const printed = await print(actor, { now: clock.now(), locale }).catch(refuseUnreadable)
   if (!printed.ok) return sorry(printed.refusal.code)
-  const { bytes, fileName, contentType } = printed.value
+  return fileAnswer(printed.value)
+}
+
+/** A file as an answer. Archives and uploads are only saved, never shown. */
+export function fileAnswer({ bytes, fileName, contentType }: PrintedFile): Response {
   return new Response(new Uint8Array(bytes), {
     headers: {
       "Content-Type": contentType,
-      "Content-Disposition": disposition(fileName, contentType === "application/zip" ? "attachment" : "inline"),
+      "Content-Disposition": disposition(fileName, /zip|octet-stream/.test(contentType) ? "attachment" : "inline"),
       "Content-Length": String(bytes.byteLength),
       "Cache-Control": "private, no-store",
       "X-Content-Type-Options": "nosniff",

@@ -5,8 +5,8 @@ import { gonePage } from "../../document"
 import { ownWords } from "../../words"
 import { FORMS, PAGE_OF_FORM } from "../forms"
 
-/** The longest reason with a substitute's details, percent-encoded, several times over (bytes). */
-const LARGEST = 50_000
+/** The receipt of a large unit, percent-encoded (bytes). */
+const LARGEST = 190_000
 
 /**
  * Takes a form of a delegate's pages, and leads to their page with the result (`?said=`, `?refused=`). The page's script gets

@@ -3,6 +3,7 @@ import { notFound } from "next/navigation"
 import { ReadOnSight } from "@/components/itinerary/read-on-sight"
 import { ReceiptForms } from "@/components/itinerary/receipt-forms"
 import { momentLabel } from "@/lib/kernel/zoned"
+import { ownLetter } from "@/lib/letters/queries"
 import { noticeOf } from "@/lib/notices/queries/inbox"
 import { ownPlan, requireDelegate } from "../../who"
 import { ownWords } from "../../words"
@@ -25,6 +26,8 @@ export default async function NoticePage({ params }: Props) {
   if (!item || !part) notFound()
   const { t } = words
   const { zone } = part.event
+  const letter = await ownLetter(delegate, recipientId)
+  const files = letter ? [{ id: "pdf", name: t("officialPaper", { number: letter.number }) }, ...letter.files] : []
   return (
     <>
       <p className="m-0 px-4 pt-3">
@@ -37,6 +40,15 @@ export default async function NoticePage({ params }: Props) {
           <h1 className="m-0 font-bold font-serif text-[1.3em] leading-snug">{item.title}</h1>
           <p className="mt-1 mb-2 text-[0.85em] text-ink-2">{momentLabel(item.createdAt, zone, words.locale)}</p>
           <div className="whitespace-pre-wrap break-words">{item.body}</div>
+          {files.map(({ id, name }) => (
+            <a
+              key={id}
+              href={`/p/${link}/n/${recipientId}/files/${id}`}
+              className="flex min-h-11 items-center break-all text-blue underline"
+            >
+              {name}
+            </a>
+          ))}
         </div>
         {item.wantsAnswer ? (
           <ReceiptForms

@@ -6,7 +6,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { audienceChoices } from "@/lib/notices/queries/audience-choices"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
-import { sendNoticeAction } from "../actions"
+import { sendNoticeAction, tryNoticeAction } from "../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("notices"))("new.title") }
@@ -24,7 +24,7 @@ export default async function NewNoticePage({ params }: { params: Promise<{ even
         title={t("new.title")}
         actions={<LinkButton href={`/events/${eventId}/notices`}>{shell("back")}</LinkButton>}
       />
-      <NoticeForm choices={choices} send={sendNoticeAction} />
+      <NoticeForm choices={choices} send={sendNoticeAction} tryOut={tryNoticeAction} />
     </>
   )
 }

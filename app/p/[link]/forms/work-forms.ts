@@ -1,5 +1,7 @@
-import type { z } from "zod"
+import { z } from "zod"
 import type { LinkedDelegate } from "@/lib/accounts/store/delegates"
+import { channelOrder } from "@/lib/channels/schema"
+import { chooseChannels } from "@/lib/channels/store"
 import { answerSwapAsk, askSwapAsk, shiftNoteAsk, takeOverAsk } from "@/lib/duty/schema"
 import { answerSwap, askSwap, takeOverShift, writeShiftNote } from "@/lib/duty/store/keep"
 import { reportIncidentAsk } from "@/lib/incidents/schema"
@@ -8,6 +10,10 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
+import { readInput } from "@/lib/platform/input"
+import { endorseAsk, noticeReplyAsk, repliesAsk, replyLine, unitAgentAsk } from "@/lib/units/schema"
+import { endorseLeave, setUnitAgent } from "@/lib/units/store/agents"
+import { replyToNotice, takeReplies } from "@/lib/units/store/replies"
 
 /** A form for a store that the office's pages use too. The event is that of the link. */
 const staffForm = <Ask>(
@@ -41,3 +47,34 @@ export const DAY_FORMS = {
     "incidentReported",
   ),
 }
+
+function parsed(text: unknown): unknown {
+  try {
+    return JSON.parse(String(text))
+  } catch {
+    return null
+  }
+}
+
+export const UNIT_FORMS = {
+  "unit-reply": staffForm("unit_reply", replyLine, (actor, line, now) =>
+    takeReplies(actor, { eventId: actor.eventId, lines: [line] }, now),
+  ),
+  "unit-replies": staffForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
+    const ask = readInput(repliesAsk, { eventId: actor.eventId, lines: parsed(lines) })
+    return ask.ok ? takeReplies(actor, ask.value, now) : ask
+  }),
+  "notice-reply": staffForm("notice_reply", noticeReplyAsk, replyToNotice),
+  endorse: staffForm("endorse", endorseAsk, endorseLeave),
+  "name-approver": staffForm("name_approver", unitAgentAsk, setUnitAgent),
+}
+
+/** Its fields are named by their places: "0", "1" … */
+export const channelsForm = staffForm(
+  "channels",
+  z
+    .record(z.string(), z.string())
+    .transform(({ eventId: _, ...places }) => Object.values(places).filter(Boolean))
+    .pipe(channelOrder),
+  (actor, channels) => chooseChannels(actor, { eventId: actor.eventId, participationIds: [], channels }),
+)

@@ -1,0 +1,143 @@
+import { notFound } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import type { z } from "zod"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { classNames } from "@/components/ui/class-names"
+import { SelectField, TextField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
+import { GetForm } from "@/components/ui/get-form"
+import { KeepFresh } from "@/components/ui/keep-fresh"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { changeWords } from "@/lib/itineraries/rules/change-words"
+import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { isOpen } from "@/lib/presence/rules/answer"
+import { askingNotices, callListFor } from "@/lib/units/queries/calls"
+import { callResult } from "@/lib/units/schema"
+import { recordCallAction } from "../actions"
+import type { NoticePageProps } from "../notice-tabs"
+import { NoticeTabPage, titleOfTab } from "../notice-tabs"
+export const generateMetadata = titleOfTab("calls")
+
+type Row = NonNullable<Awaited<ReturnType<typeof callListFor>>>["rows"][number]
+
+function CallResults({ eventId, row: { recipientId, name, standing } }: { eventId: string; row: Row }) {
+  const t = useTranslations("units.calls")
+  const shared = (result: z.output<typeof callResult>) => ({
+    label: t(`results.${result}`),
+    about: name,
+    action: recordCallAction,
+  })
+  const ask = { eventId, recipientId }
+  return (
+    <>
+      {([isOpen(standing) ? "attends" : "told", "noAnswer"] as const).map((result) => (
+        <ActionButton key={result} {...shared(result)} input={{ ...ask, result }} />
+      ))}
+      <FormDialog {...shared("leave")} submit={t("save")} fixed={{ ...ask, result: "leave" }}>
+        <TextField name="note" label={t("reason")} required maxLength={300} />
+      </FormDialog>
+      <FormDialog {...shared("later")} submit={t("save")} fixed={{ ...ask, result: "later" }}>
+        <TextField name="note" label={t("note")} maxLength={300} />
+        <TextField name="minutes" label={t("minutes")} type="number" min={1} max={1440} defaultValue={60} />
+      </FormDialog>
+    </>
+  )
+}
+
+export default async function CallsPage({ params, searchParams }: NoticePageProps) {
+  const [actor, { eventId }, asked, t, locale] = await Promise.all([
+    requireActor(),
+    params,
+    searchParams,
+    getTranslations("units.calls"),
+    currentLocale(),
+  ])
+  const notices = await askingNotices(eventId)
+  const chosen = notices.find(({ id }) => id === asked.notice) ?? notices[0]
+  const desk =
+    (await callListFor(actor, eventId, chosen?.kind === "EXPLICIT" ? chosen.id : null, clock.now())) ?? notFound()
+  const { zone } = desk.event
+  return (
+    <NoticeTabPage access={desk} here="calls" lead={t("lead")}>
+      <KeepFresh seconds={3} />
+      <Panel
+        title={t("left", { count: desk.count })}
+        aside={chosen?.title}
+        actions={
+          notices.length > 1 && (
+            <GetForm submit={t("switch")}>
+              <SelectField name="notice" hideLabel label={t("notice")} className="max-w-56" defaultValue={chosen?.id}>
+                {namedOptions(notices.map(({ id, title }) => ({ id, name: title })))}
+              </SelectField>
+            </GetForm>
+          )
+        }
+      >
+        {desk.count === 0 ? <EmptyState title={t("none")} /> : null}
+        {desk.rows.map((row) => {
+          const { recipientId, name, phone, caller, tries, nextAt } = row
+          const mine = caller?.authorId === actor.id
+          const history = tries
+            .slice(0, 3)
+            .map(
+              ({ at, authorName, result, note }) =>
+                `${dayAndTime(at, zone, locale)} ${authorName} ${t(`results.${callResult.parse(result)}`)} ${note}`,
+            )
+          return (
+            <div
+              key={recipientId}
+              className={classNames(
+                "flex flex-wrap items-center gap-2 border-line-2 border-b px-4 py-2",
+                mine && "bg-blue-soft",
+              )}
+            >
+              <div className="min-w-0 flex-1 basis-48">
+                <b>{name}</b>{" "}
+                <span className="text-ink-2">
+                  {row.groupName || row.unit} {row.duty}
+                </span>{" "}
+                {mine && phone ? (
+                  <a href={`tel:${phone}`} className="font-bold text-[20px] text-blue underline">
+                    {phone}
+                  </a>
+                ) : null}
+                {phone ? null : (
+                  <Badge mark tone="amber">
+                    {t("noPhone")}
+                  </Badge>
+                )}{" "}
+                {nextAt ? <Badge>{t("nextAt", { time: timeOf(nextAt, zone) })}</Badge> : null}
+                <p className="m-0 whitespace-pre-line text-[14px] text-ink-2">
+                  {[
+                    ...(mine
+                      ? row.changes.map((change) => changeWords(change, wordsFor(locale, "changes"), zone, locale))
+                      : []),
+                    ...history,
+                  ].join("\n")}
+                </p>
+              </div>
+              {mine ? (
+                <CallResults eventId={eventId} row={row} />
+              ) : caller ? (
+                <Badge tone="blue">{t("calledBy", { name: caller.authorName })}</Badge>
+              ) : (
+                <ActionButton
+                  label={t("results.calling")}
+                  about={name}
+                  action={recordCallAction}
+                  input={{ eventId, recipientId, result: "calling" }}
+                />
+              )}
+            </div>
+          )
+        })}
+      </Panel>
+    </NoticeTabPage>
+  )
+}

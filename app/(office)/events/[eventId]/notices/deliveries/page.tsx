@@ -1,0 +1,164 @@
+import { notFound } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { TextField } from "@/components/ui/field"
+import { GetForm } from "@/components/ui/get-form"
+import { KeepFresh } from "@/components/ui/keep-fresh"
+import { Link } from "@/components/ui/link"
+import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { failureWords } from "@/lib/channels/rules"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { DELIVERY_STATES, deliveriesFor } from "@/lib/notices/queries/deliveries"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { steerRoundAction } from "../actions"
+import type { NoticePageProps } from "../notice-tabs"
+import { NoticeTabPage, titleOfTab } from "../notice-tabs"
+import { UndoSending } from "../undo-sending"
+export const generateMetadata = titleOfTab("deliveries")
+
+function SteerButtons({ eventId, shown }: { eventId: string; shown: { round: string; paused: boolean } }) {
+  const t = useTranslations("channels")
+  const steers = [shown.paused ? "resume" : "pause", "urgent", "stop"] as const
+  return steers.map((how) =>
+    how === "urgent" || how === "stop" ? (
+      <FormDialog
+        key={how}
+        size="sm"
+        label={t(`steer.${how}`)}
+        lead={t(`steerLead.${how}`)}
+        submit={t(`steer.${how}`)}
+        action={steerRoundAction}
+        fixed={{ eventId, round: shown.round, how }}
+      />
+    ) : (
+      <ActionButton
+        key="pause"
+        size="sm"
+        label={t(`steer.${how}`)}
+        action={steerRoundAction}
+        input={{ eventId, round: shown.round, how }}
+      />
+    ),
+  )
+}
+
+export default async function DeliveriesPage({ params, searchParams }: NoticePageProps) {
+  const [{ eventId }, asked, t, locale] = await Promise.all([
+    params,
+    searchParams,
+    getTranslations("channels"),
+    currentLocale(),
+  ])
+  const search = String(asked.search ?? "")
+  const desk =
+    (await deliveriesFor(await requireActor(), eventId, { round: String(asked.round ?? ""), search })) ?? notFound()
+  const { shown, counts } = desk
+  const when = (at: Date): string => dayAndTime(at, desk.event.zone, locale)
+  const waiting = counts.reduce((sum, { state, count }) => sum + (state === "waiting" ? count : 0), 0)
+  return (
+    <NoticeTabPage access={desk} here="deliveries" lead={t("deliveriesLead")}>
+      <UndoSending eventId={eventId} />
+      {desk.down.map(({ kind, downSince }) => (
+        <Callout key={kind} tone="amber" title={`${t(`kinds.${kind}`)} · ${t("down", { time: when(downSince) })}`}>
+          {t("downBody")}
+        </Callout>
+      ))}
+      {shown ? (
+        <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_320px]">
+          <div className="flex flex-col gap-4">
+            <Panel title={shown.title} actions={waiting > 0 && <SteerButtons eventId={eventId} shown={shown} />}>
+              <label className="block px-4 py-2">
+                {[
+                  t("progress", { done: shown.count - waiting, count: shown.count }),
+                  waiting > 0 && shown.paused && t("paused"),
+                  shown.nextAt && shown.nextAt > clock.now() && t("goesOn", { time: when(shown.nextAt) }),
+                  shown.urgentBy && shown.urgentBy !== THE_PROGRAM.name && t("urgentBy", { name: shown.urgentBy }),
+                ]
+                  .filter(Boolean)
+                  .join(" · ")}
+                <progress
+                  className="block h-2 w-full appearance-none [&::-webkit-progress-bar]:bg-paper-2 [&::-webkit-progress-value]:bg-pine"
+                  max={shown.count}
+                  value={shown.count - waiting}
+                />
+              </label>
+              <PlainTable
+                label={t("channel")}
+                columns={[t("channel"), ...DELIVERY_STATES.map((state) => t(`states.${state}`))]}
+                rows={[...groupedBy(counts, ({ channel }) => channel)].map(([channel, own]) => ({
+                  key: channel,
+                  cells: [
+                    t(`kinds.${channel}`),
+                    ...DELIVERY_STATES.map((state) => own.find((one) => one.state === state)?.count ?? 0),
+                  ],
+                }))}
+              />
+            </Panel>
+            <Panel
+              title={t("messages")}
+              aside={t("messagesAside")}
+              actions={
+                <GetForm kept={{ round: shown.round }} submit={t("show")}>
+                  <TextField
+                    name="search"
+                    hideLabel
+                    label={t("person")}
+                    placeholder={t("person")}
+                    defaultValue={search}
+                  />
+                </GetForm>
+              }
+            >
+              <PlainTable
+                label={t("messages")}
+                columns={[t("person"), t("channel"), t("state"), t("reason")]}
+                rows={desk.messages.map(({ id, name, channel, state, lastError }) => ({
+                  key: id,
+                  cells: [
+                    name,
+                    t(`kinds.${channel}`),
+                    <Badge
+                      key="state"
+                      mark
+                      tone={
+                        state === "failed" ? "seal" : state === "read" || state === "delivered" ? "pine" : "neutral"
+                      }
+                    >
+                      {t(`states.${state}`)}
+                    </Badge>,
+                    failureWords(lastError ?? "", t),
+                  ],
+                }))}
+              />
+            </Panel>
+          </div>
+          <Panel title={t("rounds")}>
+            {desk.rounds.map((one) => (
+              <Link
+                key={one.round}
+                href={`?${new URLSearchParams({ round: one.round })}`}
+                aria-current={one === shown}
+                className="block border-line-2 border-b px-4 py-2 text-[14px] text-ink no-underline aria-[current=true]:bg-paper-2"
+              >
+                {one.title}
+                <span className="block text-ink-2">
+                  {when(one.at)} · {one.count} {one.nextAt && `· ${t(one.paused ? "paused" : "states.waiting")}`}
+                </span>
+              </Link>
+            ))}
+          </Panel>
+        </div>
+      ) : (
+        <EmptyState title={t("noRounds")} />
+      )}
+      {waiting > 0 && !shown?.paused ? <KeepFresh seconds={3} /> : null}
+    </NoticeTabPage>
+  )
+}

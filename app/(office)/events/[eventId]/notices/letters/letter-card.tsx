@@ -1,0 +1,167 @@
+import { useLocale, useTranslations } from "next-intl"
+import type { ComponentProps } from "react"
+import { DryRunButton } from "@/components/notices/dry-run-button"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { LinkButton } from "@/components/ui/button"
+import { TextField } from "@/components/ui/field"
+import { FileLink } from "@/components/ui/file-link"
+import { Callout, Panel } from "@/components/ui/panel"
+import { mayCheckVersion } from "@/lib/events/policy"
+import type { Membership } from "@/lib/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { dayLabel, momentLabel } from "@/lib/kernel/zoned"
+import type { StoredLetter } from "@/lib/letters/queries"
+import type { LetterGround } from "@/lib/letters/rules/draft"
+import { letterRecipients, staleParts } from "@/lib/letters/rules/draft"
+import { letterBody } from "@/lib/letters/rules/paper"
+import { maySendNotices } from "@/lib/notices/policy"
+import { editLetterAction, sendLetterAction, signLetterAction, tryLetterAction } from "../actions"
+import { LetterForm } from "./letter-form"
+
+type Props = { actor: UserActor; membership: Membership; ground: LetterGround; letter: StoredLetter; open: boolean }
+
+function EditButtons({ letter, fixed }: ComponentProps<typeof LetterForm>) {
+  const t = useTranslations("letters")
+  return (
+    <>
+      <LetterForm letter={letter} fixed={fixed} />
+      <FormDialog
+        size="sm"
+        label={t("attach")}
+        lead={t("attachLead")}
+        submit={t("attach")}
+        action={editLetterAction}
+        fixed={{ ...fixed, edit: "attach" }}
+      >
+        <TextField name="file" label={t("annexes")} type="file" required />
+      </FormDialog>
+      <FormDialog
+        size="sm"
+        label={t("remove")}
+        lead={t("removeLead")}
+        submit={t("remove")}
+        action={editLetterAction}
+        fixed={{ ...fixed, edit: "remove" }}
+      />
+    </>
+  )
+}
+
+/** A letter with its text, where it stands, and what this user can do next. */
+export function LetterCard({ actor, membership, ground, letter, open }: Props) {
+  const t = useTranslations("letters")
+  const locale = useLocale()
+  const { id: eventId, zone } = ground.event
+  const { id: letterId, revision, signed, signedAt, sentAt, dueAt } = letter
+  const fixed = { eventId, letterId, revision }
+  const edits = sentAt === null && maySendNotices(actor, membership)
+  const signs = !signed && letter.authorIds.every((id) => mayCheckVersion(actor, membership, id))
+  const stale = sentAt === null ? staleParts(letter, ground) : []
+  const count = letterRecipients(letter, ground).length
+  const files = `/api/events/${eventId}/documents/letter?letterId=${letterId}&file=`
+  const facts = [
+    t(`kinds.${letter.kind}`),
+    letter.number,
+    signedAt && t("signedBy", { name: letter.signedBy, time: momentLabel(signedAt, zone, locale) }),
+    sentAt === null && dueAt && t("dueBy", { day: dayLabel(fromMinutes(dueAt), zone, locale) }),
+  ]
+  return (
+    <Panel
+      padded
+      title={letter.title}
+      aside={
+        <Badge mark tone={sentAt ? "pine" : "amber"}>
+          {t(sentAt ? "sent" : signed ? "signed" : "unsigned")}
+        </Badge>
+      }
+    >
+      <div className="flex flex-col gap-3">
+        <p className="m-0 text-ink-2">{facts.filter(Boolean).join(" · ")}</p>
+        {stale.length > 0 ? (
+          <Callout
+            tone="amber"
+            title={t("stale", {
+              parts: listed(
+                stale.map((part) => t(`fields.${part}`)),
+                locale,
+              ),
+            })}
+            action={
+              edits && (
+                <ActionButton
+                  size="sm"
+                  label={t("refill")}
+                  action={editLetterAction}
+                  input={{ ...fixed, edit: "refill" }}
+                />
+              )
+            }
+          />
+        ) : null}
+        <div className="flex flex-wrap items-center gap-2">
+          <FileLink size="sm" href={`${files}pdf`}>
+            PDF
+          </FileLink>
+          <FileLink size="sm" href={`${files}docx`}>
+            {t("docx")}
+          </FileLink>
+          {edits ? <EditButtons letter={letter} fixed={fixed} /> : null}
+          <span className="flex-1" />
+          {signs ? (
+            <FormDialog
+              tone="primary"
+              label={t("sign")}
+              lead={t("signLead")}
+              submit={t("sign")}
+              action={signLetterAction}
+              fixed={fixed}
+            >
+              <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
+            </FormDialog>
+          ) : null}
+          {edits && signed ? (
+            <>
+              <DryRunButton action={tryLetterAction} input={fixed} />
+              <FormDialog
+                tone="primary"
+                label={t("send")}
+                lead={t("sendLead", { count })}
+                submit={t("send")}
+                action={sendLetterAction}
+                fixed={fixed}
+              />
+            </>
+          ) : null}
+          {letter.noticeId ? (
+            <LinkButton href={`/events/${eventId}/notices?notice=${letter.noticeId}`}>{t("receipts")}</LinkButton>
+          ) : null}
+        </div>
+        {letter.uploads.map(({ id, name }) => (
+          <p key={id} className="m-0 break-all">
+            <a href={files + id} className="text-blue underline">
+              {name}
+            </a>{" "}
+            {edits ? (
+              <ActionButton
+                size="sm"
+                label={t("detach")}
+                about={name}
+                action={editLetterAction}
+                input={{ ...fixed, edit: "detach", fileId: id }}
+              />
+            ) : null}
+          </p>
+        ))}
+        <details open={open}>
+          <summary className="py-1 text-blue">{t("text")}</summary>
+          <p lang="zh-CN" className="m-0 max-w-3xl whitespace-pre-wrap break-words font-serif text-[17px]">
+            {[`${letter.addressees}：`, ...letterBody(letter, zone).map(({ text }) => text)].join("\n\u3000\u3000")}
+          </p>
+        </details>
+      </div>
+    </Panel>
+  )
+}

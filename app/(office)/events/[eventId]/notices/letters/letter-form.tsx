@@ -1,0 +1,90 @@
+import { useTranslations } from "next-intl"
+import type { z } from "zod"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import type { StoredLetter } from "@/lib/letters/queries"
+import { tellsOfChange } from "@/lib/letters/rules/draft"
+import { LETTER_ANNEXES, LETTER_PARTS, type letterAsk } from "@/lib/letters/schema"
+import { CATEGORIES } from "@/lib/people/schema/fields"
+import { editLetterAction } from "../actions"
+/** All fields of a letter. */
+export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.output<typeof letterAsk> }) {
+  const t = useTranslations("letters")
+  const people = useTranslations("people")
+  const field = (
+    name:
+      | (typeof LETTER_PARTS)[number]
+      | "title"
+      | "basis"
+      | "issuer"
+      | "series"
+      | "addressees"
+      | "contact"
+      | "copiesTo"
+      | "answerBy"
+      | "format"
+      | "leadDays",
+  ) => ({ name: `fields.${name}`, label: t(`fields.${name}`), defaultValue: letter[name] })
+  const parts = LETTER_PARTS.filter((part) => tellsOfChange(letter.kind) || (part !== "reason" && part !== "changes"))
+  return (
+    <FormDialog
+      wide
+      size="sm"
+      label={t("edit")}
+      lead={letter.signed ? t("editSigned") : undefined}
+      submit={t("save")}
+      action={editLetterAction}
+      fixed={{ ...fixed, edit: "fields" }}
+    >
+      <FieldGroup least={240}>
+        <TextField {...field("issuer")} maxLength={40} />
+        <TextField {...field("series")} maxLength={12} />
+        <SelectField {...field("format")}>
+          {optionsFor(["letter", "full"] as const, (format) => t(`formats.${format}`))}
+        </SelectField>
+      </FieldGroup>
+      <TextAreaField {...field("title")} rows={2} required maxLength={120} />
+      <TextField {...field("addressees")} maxLength={500} />
+      {(["basis", ...parts] as const).map((part) => (
+        <TextAreaField
+          key={part}
+          {...field(part)}
+          rows={Math.min(8, letter[part].split("\n").length + 1)}
+          maxLength={4000}
+        />
+      ))}
+      <FieldGroup least={240}>
+        <TextField {...field("answerBy")} type="datetime-local" />
+        <TextField {...field("contact")} maxLength={100} />
+        <TextField {...field("copiesTo")} maxLength={200} />
+        <TextField {...field("leadDays")} hint={t("leadHint")} type="number" min={0} max={90} />
+        {(["workingDays", "sealed"] as const).map((name) => (
+          <CheckField key={name} name={`fields.${name}`} label={t(`fields.${name}`)} defaultChecked={letter[name]} />
+        ))}
+      </FieldGroup>
+      <FieldGroup legend={t("annexes")}>
+        {LETTER_ANNEXES.map((annex) => (
+          <CheckField
+            key={annex}
+            name="fields.annexes[]"
+            value={annex}
+            label={t(`annex.${annex}`)}
+            defaultChecked={letter.annexes.includes(annex)}
+          />
+        ))}
+      </FieldGroup>
+      <FieldGroup legend={t("categories")} least={120}>
+        {CATEGORIES.map((one) => (
+          <CheckField
+            key={one}
+            name="fields.categories[]"
+            value={one}
+            label={people(`category.${one}`)}
+            defaultChecked={letter.categories.includes(one)}
+          />
+        ))}
+      </FieldGroup>
+    </FormDialog>
+  )
+}

@@ -1,0 +1,100 @@
+import { notFound } from "next/navigation"
+import { Badge } from "@/components/ui/badge"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { leaveWords } from "@/lib/notices/rules/leave-words"
+import { TALLY_COLUMNS, tallyByGroup } from "@/lib/notices/rules/tally"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { outlookFor } from "@/lib/units/queries/outlook"
+import { unitMembersOf } from "@/lib/units/queries/units"
+import { REPLY_NEEDS, replyText } from "@/lib/units/rules/replies"
+import type { UnitMember } from "@/lib/units/schema"
+import type { NoticePageProps } from "../notice-tabs"
+import { NoticeTabPage, titleOfTab } from "../notice-tabs"
+export const generateMetadata = titleOfTab("outlook")
+
+const UNITS_SHOWN = 60
+
+export default async function OutlookPage({ params }: NoticePageProps) {
+  const [actor, { eventId }, locale] = await Promise.all([requireActor(), params, currentLocale()])
+  const desk = (await outlookFor(actor, eventId, clock.now())) ?? notFound()
+  const members = await unitMembersOf(eventId)
+  const t = wordsFor(locale, "units")
+  const notices = wordsFor(locale, "notices")
+  const { zone } = desk.event
+  const counted = (by: "category" | "unit", nameOf: (member: UnitMember) => string) => {
+    const tallies = tallyByGroup(
+      members.map((member) => ({ groupId: nameOf(member), standing: member.standing })),
+    ).sort((a, b) => b.open - a.open)
+    return (
+      <Panel
+        title={t(`by.${by}`)}
+        aside={tallies.length > UNITS_SHOWN && t("mostOpen", { shown: UNITS_SHOWN, count: tallies.length })}
+      >
+        <PlainTable
+          label={t(`by.${by}`)}
+          columns={[t(by), ...TALLY_COLUMNS.map((one) => t(`totals.${one}`))]}
+          rows={tallies.slice(0, UNITS_SHOWN).map((tally) => ({
+            key: tally.groupId ?? "",
+            cells: [tally.groupId, ...TALLY_COLUMNS.map((one) => tally[one])],
+          }))}
+        />
+      </Panel>
+    )
+  }
+  return (
+    <NoticeTabPage access={desk} here="outlook" lead={t("outlookLead")}>
+      <Panel title={t("forecast")}>
+        <PlainTable
+          label={t("forecast")}
+          empty={t("noForecast")}
+          columns={[t("meeting"), t("due"), t("needed"), t("expected"), t("verdict")]}
+          rows={desk.forecasts.map(({ id, title, due, needed, least, most }) => {
+            const tone = least >= needed ? "pine" : most >= needed ? "amber" : "seal"
+            return {
+              key: id,
+              cells: [
+                title,
+                due,
+                needed,
+                t("between", { least, most }),
+                <Badge key="verdict" mark tone={tone}>
+                  {t(`verdicts.${tone}`, { count: needed - (tone === "seal" ? most : least) })}
+                </Badge>,
+              ],
+            }
+          })}
+        />
+      </Panel>
+      <Panel title={t("sinceYesterday")} aside={t("confirmed", { count: desk.confirmed })}>
+        <PlainTable
+          label={t("sinceYesterday")}
+          empty={t("noChanges")}
+          columns={[t("at"), t("fields.name"), t("part"), t("standing"), t("toDo"), t("ordered")]}
+          rows={desk.changes.map(({ id, at, name, part, title, standing, seatsHeld, ordered }) => ({
+            key: id,
+            cells: [
+              dayAndTime(at, zone, locale),
+              name,
+              part ? leaveWords(part, title, notices, zone, locale) : t("wholeEvent"),
+              standing === "withdrawn" ? t("withdrawn") : notices(`standing.${standing}`),
+              seatsHeld > 0 && (
+                <Link key="seats" href={`/events/${eventId}/seating`} className="text-seal">
+                  {t("seatsHeld", { count: seatsHeld })}
+                </Link>
+              ),
+              ordered && replyText(ordered, t, REPLY_NEEDS),
+            ],
+          }))}
+        />
+      </Panel>
+      {counted("category", ({ category }) => wordsFor(locale, "people")(`category.${category}`))}
+      {counted("unit", ({ units }) => units.at(-1) ?? "—")}
+    </NoticeTabPage>
+  )
+}

@@ -1,0 +1,160 @@
+import { notFound } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
+import { RepliesImport } from "@/components/notices/replies-import"
+import { TellingDialog } from "@/components/notices/telling"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { SelectField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { GetForm } from "@/components/ui/get-form"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { mayRunEvent } from "@/lib/events/policy"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { TALLY_COLUMNS } from "@/lib/notices/rules/tally"
+import { requireActor } from "@/lib/platform/auth"
+import { staffChoices } from "@/lib/tasks/queries/staff"
+import { answerableBy, unitAgentsOf } from "@/lib/units/queries/units"
+import { replyText, unitTotals } from "@/lib/units/rules/replies"
+import type { UnitMember } from "@/lib/units/schema"
+import { AGENT_ROLES } from "@/lib/units/schema"
+import { previewRepliesAction, takeRepliesAction, unitAgentAction } from "../actions"
+import type { NoticePageProps } from "../notice-tabs"
+import { NoticeTabPage, titleOfTab } from "../notice-tabs"
+import { ToSettle } from "./to-settle"
+export const generateMetadata = titleOfTab("units")
+
+function MemberTable({ unit, members }: { unit: string; members: readonly UnitMember[] }) {
+  const t = useTranslations("units")
+  const notices = useTranslations("notices")
+  return (
+    <PlainTable
+      label={unit}
+      columns={[t("fields.name"), t("fields.post"), t("standing"), t("title")]}
+      rows={members.map(({ id, name, post, standing, reply }) => ({
+        key: id,
+        cells: [name, post, notices(`standing.${standing}`), reply && replyText(reply, t)],
+      }))}
+    />
+  )
+}
+
+export default async function UnitsPage({ params, searchParams }: NoticePageProps) {
+  const [actor, { eventId }, asked, t] = await Promise.all([
+    requireActor(),
+    params,
+    searchParams,
+    getTranslations("units"),
+  ])
+  const desk = (await answerableBy(actor, eventId)) ?? notFound()
+  const agents = await unitAgentsOf(eventId)
+  const byUnit = groupedBy(
+    desk.members.flatMap((member) => member.units.map((unit) => ({ ...member, unit }))),
+    ({ unit }) => unit,
+  )
+  const unit = String(asked.unit ?? "")
+  const members = byUnit.get(unit)
+  const { nameOf, leaders, staff } = await staffChoices(eventId, [
+    ...agents.map(({ participationId }) => participationId),
+    ...(members?.map(({ id }) => id) ?? []),
+  ])
+  const agentOf = (name: string, role: string): string =>
+    agents.find((one) => one.unit === name && one.role === role)?.participationId ?? ""
+  const runs = mayRunEvent(actor, desk.membership)
+  const paper = `/api/events/${eventId}/documents/receipt?unit=`
+  const columns = [...TALLY_COLUMNS, "along", "nights"] as const
+  const rows = [...byUnit]
+    .filter(([name, own]) => agentOf(name, "liaison") || own.some(({ units }) => units[0] === name))
+    .map(([name, own]) => {
+      const totals = unitTotals(own)
+      return {
+        key: name,
+        cells: [
+          <Link
+            key="unit"
+            href={`?${new URLSearchParams({ unit: name })}#unit`}
+            className="inline-block min-h-6 text-blue"
+          >
+            {name}
+          </Link>,
+          nameOf(agentOf(name, "liaison")) || "—",
+          ...columns.map((one) => totals[one]),
+        ],
+      }
+    })
+  return (
+    <NoticeTabPage
+      access={desk}
+      here="units"
+      lead={t("lead")}
+      actions={
+        <>
+          <FileLink href={`${paper}&format=xlsx`}>{t("download")}</FileLink>
+          <RepliesImport eventId={eventId} read={previewRepliesAction} take={takeRepliesAction} />
+        </>
+      }
+    >
+      {runs ? <ToSettle event={desk.event} members={desk.members} /> : null}
+      {members ? (
+        <div id="unit">
+          <Panel
+            title={unit}
+            aside={nameOf(agentOf(unit, "liaison"))}
+            className="border-blue"
+            actions={
+              <>
+                {AGENT_ROLES.filter(
+                  (role) => role === "liaison" || (runs && desk.event.settings.notices.headsFirst),
+                ).map((role) => (
+                  <TellingDialog
+                    key={role}
+                    size="sm"
+                    label={t(`name.${role}`)}
+                    lead={t("agentLead")}
+                    submit={t("save")}
+                    action={unitAgentAction}
+                    fixed={{ eventId, unit, role }}
+                  >
+                    <OwnerSelect
+                      name="participationId"
+                      label={t(`roles.${role}`)}
+                      empty={t("nobody")}
+                      staff={[...leaders.filter(({ id }) => members.some((one) => one.id === id)), ...staff]}
+                      defaultValue={agentOf(unit, role)}
+                    />
+                  </TellingDialog>
+                ))}
+                <FileLink size="sm" href={paper + encodeURIComponent(unit)}>
+                  {t("onPaper")}
+                </FileLink>
+                <FileLink size="sm" href={`${paper}${encodeURIComponent(unit)}&format=xlsx`}>
+                  Excel
+                </FileLink>
+              </>
+            }
+          >
+            <MemberTable unit={unit} members={members} />
+          </Panel>
+        </div>
+      ) : null}
+      <Panel
+        title={t("all")}
+        actions={
+          <GetForm submit={t("open")}>
+            <SelectField name="unit" hideLabel label={t("unit")} defaultValue={unit}>
+              {optionsFor([...byUnit.keys()], (name) => name)}
+            </SelectField>
+          </GetForm>
+        }
+      >
+        <PlainTable
+          label={t("all")}
+          columns={[t("unit"), t("roles.liaison"), ...columns.map((one) => t(`totals.${one}`))]}
+          rows={rows}
+        />
+      </Panel>
+    </NoticeTabPage>
+  )
+}

@@ -1,0 +1,58 @@
+import { Choice, Send } from "@/components/itinerary/form-parts"
+import { PostForm } from "@/components/itinerary/post-form"
+import { optionsFor } from "@/components/ui/field-group"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { ownChannels } from "@/lib/channels/queries"
+import { chooseChannels } from "@/lib/channels/store"
+import { accept } from "@/lib/kernel/outcome"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { gonePage } from "../document"
+import type { LinkContext } from "../sub-page"
+import { subPage } from "../sub-page"
+import { ownWords } from "../words"
+
+/** By which channels somebody wants to be told, and in which order. */
+export const GET = route({}, async (request: Request, { params }: LinkContext) => {
+  const { link } = await params
+  const delegate = await delegateByToken(link, { polled: true })
+  if (!delegate) return gonePage()
+  const words = await ownWords()
+  const t = wordsFor(words.locale, "channels")
+  const { offered, route: own } = await ownChannels(delegate)
+  return subPage(
+    link,
+    words,
+    t("own"),
+    new URL(request.url).searchParams,
+    <>
+      <p className="m-0 text-ink-2">{t(offered.length > 0 ? "ownLead" : "noneOffered")}</p>
+      {offered.length > 0 ? (
+        <PostForm link={link} failed={words.t("postFailed")} name="channels" fields={{}}>
+          {offered.map((kind, at) => (
+            <Choice key={kind} optional name={`${at}`} label={t("choice", { number: at + 1 })} value={own[at] ?? ""}>
+              <option value="">{t("unused")}</option>
+              {optionsFor(offered, (one) => t(`kinds.${one}`))}
+            </Choice>
+          ))}
+          <Send>{t("save")}</Send>
+        </PostForm>
+      ) : null}
+    </>,
+  )
+})
+
+/** The button of a mail program that ends mails (RFC 8058). */
+export const POST = route({ writes: true, bytes: 1000 }, async (_: Request, { params }: LinkContext) => {
+  const delegate = await delegateByToken((await params).link, { polled: true })
+  if (!delegate) return gonePage()
+  const { route: own } = await ownChannels(delegate)
+  const done = own.includes("mail")
+    ? await chooseChannels(delegate, {
+        eventId: delegate.eventId,
+        participationIds: [],
+        channels: own.filter((kind) => kind !== "mail"),
+      })
+    : accept(null)
+  return new Response(null, { status: done.ok ? 200 : 409 })
+})

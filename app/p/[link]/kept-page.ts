@@ -1,0 +1,40 @@
+import { gunzipSync, gzipSync } from "node:zlib"
+import { ownPageState } from "@/lib/itineraries/queries/own-state"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { toMinutes } from "@/lib/kernel/interval"
+import { Recent } from "@/lib/kernel/recent"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { gonePage, pageHeaders } from "./document"
+import { ownPage } from "./own-page"
+import { currentTextSize } from "./text-size"
+
+type Kept = { readonly state: string; readonly packed: Uint8Array<ArrayBuffer>; readonly tag: string }
+
+/** About 4 kB each. */
+const kept = new Recent<Kept>(5000)
+
+/**
+ * A delegate's own page, written again only when their data, their language, their text size or the minute have changed (decision 054).
+ * The database is asked at every request, before the page is read: so a copy is never older than its state.
+ */
+export async function keptPage(link: string, asked: Headers): Promise<Response> {
+  const stored = await ownPageState(link)
+  if (!stored) return gonePage()
+  const state = `${stored} ${await currentLocale()} ${await currentTextSize()} ${toMinutes(clock.now())}`
+  let page = kept.get(link)
+  if (page?.state !== state) {
+    const fresh = await ownPage(link, {})
+    if (!fresh.ok) return fresh
+    const html = await fresh.text()
+    page = kept.set(link, { state, packed: new Uint8Array(gzipSync(html)), tag: `W/"${fingerprint(html)}"` })
+  }
+  const headers = {
+    ...pageHeaders(),
+    "Cache-Control": "private, no-cache",
+    Vary: "Cookie",
+    ETag: page.tag,
+  }
+  if (asked.get("if-none-match") === page.tag) return new Response(null, { status: 304, headers })
+  return new Response(gunzipSync(page.packed), { headers })
+}

@@ -1,0 +1,240 @@
+import { Choice, Fold, Line, Send } from "@/components/itinerary/form-parts"
+import type { OwnWords } from "@/components/itinerary/own-words"
+import { PostForm } from "@/components/itinerary/post-form"
+import { Badge } from "@/components/ui/badge"
+import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { leaveWords } from "@/lib/notices/rules/leave-words"
+import { wordsFor } from "@/lib/platform/messages"
+import { isOpen, mayBeRepresented } from "@/lib/presence/rules/answer"
+import { partOf, scopeOf } from "@/lib/presence/rules/scope"
+import { ANSWERS } from "@/lib/presence/schema"
+import type { OpenNotice } from "@/lib/units/queries/open-notices"
+import type { headDeskFor } from "@/lib/units/queries/units"
+import { needsOfReply, replyText, unitTotals } from "@/lib/units/rules/replies"
+import type { ReplyLine, UnitMember } from "@/lib/units/schema"
+import { COUNTED_FIELDS } from "@/lib/units/schema"
+
+type Props = { link: string; words: OwnWords }
+const LINK = "inline-flex min-h-9 items-center text-blue"
+const LONGEST = {
+  reason: 500,
+  substituteName: 50,
+  substitutePost: 100,
+  substitutePhone: 40,
+  arrival: 40,
+  plate: 20,
+  remark: 200,
+}
+
+/** The receipt of one person. */
+export function MemberForm({ link, words, member: { id, category, reply } }: Props & { member: UnitMember }) {
+  const t = wordsFor(words.locale, "units")
+  const represented = mayBeRepresented(category)
+  const lines = (...names: (keyof typeof LONGEST)[]) =>
+    names.map((name) => (
+      <Line key={name} name={name} label={t(`fields.${name}`)} value={reply?.[name] ?? ""} max={LONGEST[name]} />
+    ))
+  return (
+    <PostForm link={link} failed={words.t("postFailed")} name="unit-reply" fields={{ participationId: id }}>
+      <Choice name="answer" label={t("fields.answer")} value={reply?.answer}>
+        {optionsFor(
+          ANSWERS.filter((one) => represented || one !== "SUBSTITUTE"),
+          (one) => t(`values.${one}`),
+        )}
+      </Choice>
+      {lines("reason")}
+      {represented ? lines("substituteName", "substitutePost", "substitutePhone") : null}
+      <div className="grid grid-cols-2 gap-x-3">
+        {lines("arrival", "plate")}
+        {COUNTED_FIELDS.map((name) => (
+          <Line
+            key={name}
+            digits
+            name={name}
+            label={t(`fields.${name}`)}
+            value={String(reply?.[name] || "")}
+            max={name === "nights" ? 2 : 1}
+          />
+        ))}
+        <Choice optional name="diet" label={t("fields.diet")} value={reply?.diet}>
+          <option value="">—</option>
+          {optionsFor(["halal", "vegetarian"] as const, (one) => t(`values.${one}`))}
+        </Choice>
+        <label className="flex items-center gap-2">
+          <input type="checkbox" name="wheelchair" defaultChecked={reply?.wheelchair} />
+          {t("fields.wheelchair")}
+        </label>
+      </div>
+      {lines("remark")}
+      <Send>{t("save")}</Send>
+    </PostForm>
+  )
+}
+
+/** Sends lines that the liaison has seen. */
+export const LinesForm = ({
+  link,
+  words,
+  lines,
+  label,
+}: Props & { lines: readonly Partial<ReplyLine>[]; label: string }) => (
+  <PostForm
+    link={link}
+    failed={words.t("postFailed")}
+    name="unit-replies"
+    fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}
+  >
+    <Send>{label}</Send>
+  </PostForm>
+)
+
+export function UploadForm({ link, words }: Props) {
+  const t = wordsFor(words.locale, "units")
+  return (
+    <form method="post" action={`/p/${link}/unit`} encType="multipart/form-data">
+      <label className="mb-2 block">
+        {t("file")}
+        <input
+          type="file"
+          name="file"
+          accept=".xlsx,.csv"
+          required
+          className="block min-h-11 w-full rounded-md border border-line bg-white p-2"
+        />
+      </label>
+      <Send>{t("preview")}</Send>
+    </form>
+  )
+}
+
+/** A unit's people. Of their own answers a liaison sees where they stand, not their reasons. */
+export function MemberList({ link, words, members }: Props & { members: readonly UnitMember[] }) {
+  const t = wordsFor(words.locale, "units")
+  const silent = members.filter(({ standing }) => standing === "unanswered").slice(0, 500)
+  return (
+    <>
+      <p className="m-0">{t("summary", unitTotals(members))}</p>
+      <p className="m-0 text-[0.9em] text-ink-2">{t("wholeEventHint")}</p>
+      <Fold title={t("byFile")}>
+        <p className="m-0 flex justify-between">
+          <a className={LINK} href={`/p/${link}/unit?format=xlsx`}>
+            {t("download")}
+          </a>
+          <a className={LINK} href={`/p/${link}/unit?format=pdf`}>
+            {t("onPaper")}
+          </a>
+        </p>
+        <UploadForm link={link} words={words} />
+      </Fold>
+      {members.map(({ id, name, post, standing, reply, disputed }) => (
+        <a
+          key={id}
+          href={`/p/${link}/unit?person=${id}`}
+          className="block border-line-2 border-t pt-2 text-ink no-underline"
+        >
+          <span className="flex items-center justify-between gap-2">
+            <b className="text-blue">{name}</b>
+            <Badge tone={disputed ? "seal" : isOpen(standing) ? "amber" : "neutral"}>
+              {disputed ? t("disputed") : wordsFor(words.locale, "notices")(`standing.${standing}`)}
+            </Badge>
+          </span>
+          <span className="text-[0.9em] text-ink-2">{reply ? replyText(reply, t) : post}</span>
+        </a>
+      ))}
+      {silent.length > 0 ? (
+        <LinesForm
+          link={link}
+          words={words}
+          label={t("restAttend", { count: silent.length })}
+          lines={silent.map(({ id, reply }) => ({
+            ...(reply && needsOfReply(reply)),
+            participationId: id,
+            answer: "ATTEND",
+          }))}
+        />
+      ) : null}
+    </>
+  )
+}
+
+/** Leave that waits for the head of a delegation. */
+export function HeadPart({
+  link,
+  words,
+  desk: { event, led, requests },
+}: Props & { desk: NonNullable<Awaited<ReturnType<typeof headDeskFor>>> }) {
+  const t = wordsFor(words.locale, "units")
+  const form = { link, failed: words.t("postFailed") }
+  return (
+    <>
+      <h2 className="m-0 font-semibold text-[1em]">
+        {t("toEndorse")} · {requests.length}
+      </h2>
+      {requests.map((request) => {
+        const part = partOf(scopeOf(request))
+        return (
+          <PostForm
+            key={request.id}
+            {...form}
+            name="endorse"
+            fields={{ presenceId: request.id }}
+            className="rounded-md border border-amber bg-amber-soft p-3"
+          >
+            <Choice
+              name="decision"
+              label={[
+                request.name,
+                part
+                  ? leaveWords(
+                      part,
+                      request.meeting?.title ?? "",
+                      wordsFor(words.locale, "notices"),
+                      event.zone,
+                      words.locale,
+                    )
+                  : t("wholeEvent"),
+                request.reason,
+              ].join(" · ")}
+            >
+              {optionsFor(["APPROVED", "REFUSED"] as const, (one) => t(`endorse.${one}`))}
+            </Choice>
+            <Line name="note" label={t("endorse.note")} value="" max={500} />
+            <Send>{t("endorse.send")}</Send>
+          </PostForm>
+        )
+      })}
+      {led ? (
+        <Fold title={t("name.approver")}>
+          <PostForm {...form} name="name-approver" fields={{ unit: led.unit, role: "approver" }}>
+            <Choice optional name="participationId" label={t("roles.approver")} value={led.actingId}>
+              <option value="">{t("nobody")}</option>
+              {namedOptions(led.people)}
+            </Choice>
+            <Send>{t("save")}</Send>
+          </PostForm>
+        </Fold>
+      ) : null}
+    </>
+  )
+}
+
+/** A notice about one meeting or one question that some of the unit have not answered. */
+export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: Props & { notice: OpenNotice }) {
+  const t = wordsFor(words.locale, "units")
+  return (
+    <Fold title={`${title} · ${t("totals.open")} ${silent.length}`}>
+      <PostForm link={link} failed={words.t("postFailed")} name="notice-reply" fields={{ noticeId: id }}>
+        <Choice name="participationId" label={t("fields.name")}>
+          {namedOptions([...silent, { id: "all", name: t("allSilent") }])}
+        </Choice>
+        <Choice name="answer" label={t("fields.answer")}>
+          {optionsFor(ANSWERS, (one) => t(`values.${one}`))}
+        </Choice>
+        {(["reason", "substituteName", "substitutePost"] as const).map((name) => (
+          <Line key={name} name={name} label={t(`fields.${name}`)} value="" max={LONGEST[name]} />
+        ))}
+        <Send>{t("save")}</Send>
+      </PostForm>
+    </Fold>
+  )
+}

@@ -1,0 +1,33 @@
+import { z } from "zod"
+import { idInput } from "@/lib/events/schema"
+import type { ChannelKind, ChannelSettings } from "@/lib/kernel/channels"
+import { CHANNEL_KINDS, channelSettings, PERSONAL_CHANNELS } from "@/lib/kernel/channels"
+/** An empty secret keeps the one that is stored. */
+export const saveChannelAsk = channelSettings.extend({ kind: z.enum(CHANNEL_KINDS) })
+export const testChannelAsk = z.object({ kind: z.enum(CHANNEL_KINDS), to: z.string().trim().max(254).default("") })
+
+/** First choice first. */
+export const channelOrder = z
+  .array(z.enum(PERSONAL_CHANNELS))
+  .max(PERSONAL_CHANNELS.length)
+  .transform((kinds) => [...new Set(kinds)])
+export const chooseChannelsAsk = z.object({
+  eventId: idInput,
+  participationIds: z.array(idInput).min(1).max(5000),
+  channels: channelOrder,
+})
+
+/** The channels that are switched on. */
+export type OpenChannels = ReadonlyMap<ChannelKind, ChannelSettings>
+
+/** The texts that each kind is set up with. */
+export const CHANNEL_FIELDS = {
+  wecom: ["account", "secret", "agent", "url"],
+  dingtalk: ["account", "secret", "agent", "url"],
+  feishu: ["account", "secret", "url"],
+  mail: ["url", "account", "secret", "sign"],
+  sms: ["url", "account", "secret", "agent", "sign", "template", "variables"],
+  folder: ["url"],
+  robot: ["secret"],
+  mailbox: ["url", "account", "secret"],
+} as const

@@ -1,0 +1,83 @@
+import type { DetailHit, NowPart } from "@/lib/findings/rules/details"
+import { detailChecks } from "@/lib/findings/rules/details"
+import type { Severity } from "@/lib/kernel/severity"
+import { slipHits } from "@/lib/wordings/rules/slips"
+import type { LetterGround } from "./rules/draft"
+import { callsMeeting, plannedParts, staleParts } from "./rules/draft"
+import type { LetterFacts } from "./schema"
+import { LETTER_PARTS, PLANNED_PARTS } from "./schema"
+
+type Part = LetterGround & NowPart & { readonly letters: readonly LetterFacts[] }
+
+const ofLetter = (
+  severity: Severity,
+  source: string,
+  find: (letter: LetterFacts, part: Part) => readonly DetailHit[],
+) =>
+  ({
+    severity,
+    source,
+    area: "notice",
+    mendedAt: "letters",
+    find: (part: Part) =>
+      part.letters.flatMap((letter) =>
+        find(letter, part).map((hit) => ({
+          ...hit,
+          also: `${letter.id} ${hit.also}`,
+          values: { ...hit.values, title: letter.title },
+        })),
+      ),
+  }) as const
+
+export const letterChecks = detailChecks<Part>("letters", ["plan", "event", "now", "letters"], {
+  letter_behind_plan: ofLetter("blocksGate", "handbook 18, 25", (letter, part) => {
+    // Of those that were sent, a later one that amends it has the last word.
+    const amended = part.letters.some(
+      (one) =>
+        !callsMeeting(one.kind) &&
+        (one.sentAt ?? 0) >= (letter.sentAt ?? Infinity) &&
+        one.id > letter.id &&
+        (!one.meetingId || one.meetingId === letter.meetingId),
+    )
+    return (amended ? [] : staleParts(letter, part)).map((what) => ({
+      also: plannedParts(part, letter.meetingId)[what],
+      values: { what, sent: String(letter.sentAt !== null) },
+    }))
+  }),
+  letter_differs: ofLetter("blocksGate", "handbook 18, 19", (letter, { plan, event }) => {
+    // What was taken from the plan has its own check, and a change rightly names the old.
+    const typed = PLANNED_PARTS.flatMap((part) =>
+      letter[part] === letter.planned[part]
+        ? []
+        : `${part === "time" ? "时间：" : part === "place" ? "地点：" : ""}${letter[part]}`,
+    )
+    const text = [letter.title, letter.basis, letter.requirements, ...typed].join("\n")
+    return letter.sentAt === null
+      ? slipHits({
+          ...letter,
+          kind: "notice",
+          text,
+          plan,
+          event,
+          meeting: plan.meetings.find(({ id }) => id === letter.meetingId),
+        })
+      : []
+  }),
+  letter_late: ofLetter("blocksGate", "handbook 21, 32", ({ dueAt, sentAt, signed }, { now }) =>
+    dueAt !== null && (sentAt ?? now) > dueAt
+      ? [
+          {
+            severity: sentAt ? "warning" : undefined,
+            values: { by: { day: dueAt }, state: sentAt ? "sent" : signed ? "signed" : "draft" },
+          },
+        ]
+      : [],
+  ),
+  letter_annex_missing: ofLetter("warning", "handbook 31", (letter) =>
+    [...[letter.basis, ...LETTER_PARTS.map((part) => letter[part])].join().matchAll(/附件(\d?)|附后/g)].some(
+      ([, number]) => Number(number || 1) > letter.annexes.length + letter.files,
+    )
+      ? [{}]
+      : [],
+  ),
+})

@@ -1,0 +1,102 @@
+import { eventFor } from "@/lib/events/queries/access"
+import { worksFor } from "@/lib/events/rules/lead-time"
+import type { EventHead } from "@/lib/events/schema"
+import { latestPublished } from "@/lib/itineraries/queries/versions"
+import { seatWords } from "@/lib/itineraries/rules/change-words"
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf, midnightOf } from "@/lib/kernel/zoned"
+import { readPlan } from "@/lib/meetings/queries/known-plan"
+import { scheduledOf } from "@/lib/meetings/rules/upcoming"
+import type { MeetingPlan } from "@/lib/meetings/schema"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { workingDaysBefore } from "@/lib/office/rules/deadline"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayReadPresence } from "@/lib/presence/policy"
+import type { LetterGround } from "./rules/draft"
+import { officialDate } from "./rules/draft"
+import { annexTables, letterBody, titleLines } from "./rules/paper"
+import type { LetterPaper } from "./schema"
+import { letterContent, letterPaper } from "./schema"
+/** The letters of an event, oldest first, each with the last minute in which it is sent in time. Callers check permissions. */
+export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan[], tx: Tx = db()) {
+  const rows = await tx.letter.findMany({
+    where: { eventId: event.id },
+    omit: { paper: true },
+    include: {
+      notice: { select: { createdAt: true } },
+      files: { select: { id: true, name: true }, orderBy: { id: "asc" } },
+    },
+    orderBy: { id: "asc" },
+  })
+  const works = worksFor(event, rows.length > 0 ? (await officeSettingsOf(tx)).ownDays : {})
+  return rows.map(({ content, notice, files, ...row }) => {
+    const letter = letterContent.parse(content)
+    const first = scheduledOf(meetings).find(({ id }) => letter.meetingId === null || id === letter.meetingId)
+    const day = first && letter.leadDays > 0 && dayOf(fromMinutes(first.from), event.zone)
+    // The law counts calendar days; a deadline on a day off falls on the working day before.
+    const due =
+      day &&
+      (letter.workingDays
+        ? workingDaysBefore(day, letter.leadDays, event.zone, works)
+        : workingDaysBefore(dayAfter(day, 1 - letter.leadDays), 1, event.zone, works))
+    return {
+      ...row,
+      ...letter,
+      uploads: files,
+      files: files.length,
+      signed: row.signedAt !== null,
+      sentAt: notice && toMinutes(notice.createdAt),
+      dueAt: due ? toMinutes(midnightOf(due, event.zone)) + DAY - 1 : null,
+    }
+  })
+}
+export type StoredLetter = Awaited<ReturnType<typeof lettersOf>>[number]
+
+/** The letters of an event with the plan they are about. Callers check permissions. */
+export async function letterDesk(event: EventHead, tx: Tx = db()) {
+  const { meetings, roster, rooms } = await readPlan(event, tx)
+  const ground: LetterGround = {
+    event,
+    plan: { meetings, participants: (await roster()).participants, rooms: await rooms() },
+  }
+  return { ground, letters: await lettersOf(event, meetings, tx) }
+}
+
+/** The same for a user. Null when they may not read notices. */
+export async function lettersFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  return access && mayReadPresence(actor) ? { ...access, ...(await letterDesk(access.event)) } : null
+}
+
+/** What would stand on a letter if it were signed now. Callers check permissions. */
+export async function paperOfLetter(
+  letter: StoredLetter,
+  ground: LetterGround,
+  now: Date,
+  tx: Tx = db(),
+): Promise<LetterPaper> {
+  const { id, zone } = ground.event
+  const published = letter.annexes.includes("seats") ? (await latestPublished(tx, id))?.snapshot : undefined
+  const t = wordsFor("zh-CN", "changes")
+  return letterPaper.parse({
+    ...letter,
+    number: letter.number || `${letter.series}〔${dayOf(now, zone).slice(0, 4)}〕\u3000号`,
+    date: officialDate(now, zone),
+    title: titleLines(letter.title),
+    body: letterBody(letter, zone),
+    tables: annexTables(letter, ground, published, (seat) => seatWords(seat, t)),
+    files: letter.uploads.map(({ name }) => name.replace(/\.\w{1,5}$/, "")),
+  })
+}
+
+/** The letter of one of a delegate's own notices; null for any other. */
+export const ownLetter = ({ participationId }: DelegateActor, recipientId: string) =>
+  db().letter.findFirst({
+    where: { notice: { recipients: { some: { id: recipientId, participationId } } } },
+    select: { id: true, number: true, files: { select: { id: true, name: true }, orderBy: { id: "asc" } } },
+  })

@@ -1,0 +1,80 @@
+import type { z } from "zod"
+import { recordHandOut } from "@/lib/audit/store"
+import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
+import { CONTENT_TYPES } from "@/lib/documents/store/print"
+import type { PrintMoment } from "@/lib/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { Recent } from "@/lib/kernel/recent"
+import { aside, runAside } from "@/lib/platform/aside"
+import { asking } from "@/lib/platform/asker"
+import { db } from "@/lib/platform/db"
+import { lettersFor, paperOfLetter } from "../queries"
+import { letterRecipients } from "../rules/draft"
+import type { LetterPaper } from "../schema"
+import { type letterFileAsk, letterPaper } from "../schema"
+import { letterDocx } from "../templates/docx"
+
+/** Hundreds open one letter within minutes: it is set once. By the fingerprint of what stands on it. */
+const rendered = new Recent<Promise<Buffer>>(4)
+
+function pdfOfLetter(paper: LetterPaper): Promise<Buffer> {
+  const key = fingerprint(JSON.stringify(paper))
+  // Not in the name of the first reader, who may leave.
+  const pdf =
+    rendered.get(key) ??
+    rendered.set(
+      key,
+      asking({ user: key, address: "" }, () => aside("renderPdf", "letter", paper, { tags: false })),
+    )
+  pdf.catch(() => rendered.delete(key))
+  return pdf
+}
+
+const docxAside = runAside("lib/letters/templates/docx", { letterDocx })
+
+/** A letter as PDF or for a word processor, or one of its uploads. `draft`: what stands on it while it is not signed. Callers check permissions. */
+export async function letterFile(letterId: string, file: string, draft?: LetterPaper): Promise<PrintedFile | null> {
+  const contentType = "application/octet-stream"
+  if (file !== "pdf" && file !== "docx") {
+    const upload = await db().letterFile.findFirst({ where: { id: file, letterId } })
+    return upload && { contentType, bytes: Buffer.from(upload.bytes), fileName: upload.name }
+  }
+  const paper =
+    draft ??
+    letterPaper.safeParse((await db().letter.findUnique({ where: { id: letterId }, select: { paper: true } }))?.paper)
+      .data
+  if (!paper) return null
+  const fileName = `${paper.title.join("")}.${file}`
+  return file === "pdf"
+    ? { fileName, contentType: CONTENT_TYPES.pdf, bytes: await pdfOfLetter(paper) }
+    : { fileName, contentType, bytes: Buffer.from(await docxAside(paper)) }
+}
+
+/** The same for a user, recorded as handed out. Refuses nothing_to_print. */
+export async function printLetter(
+  actor: UserActor,
+  { eventId, letterId, file }: z.output<typeof letterFileAsk>,
+  { now }: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const desk = await lettersFor(actor, eventId)
+  const letter = desk?.letters.find(({ id }) => id === letterId)
+  const made =
+    desk &&
+    letter &&
+    (await letterFile(letterId, file, letter.signed ? undefined : await paperOfLetter(letter, desk.ground, now)))
+  if (!desk || !letter || !made) return refuse({ code: "nothing_to_print" })
+  const people = letter.annexes.some((annex) => annex === "list" || annex === "seats")
+    ? letterRecipients(letter, desk.ground)
+    : []
+  await recordHandOut(actor, {
+    eventId,
+    action: "document.print",
+    subject: { kind: "letter", id: letterId, title: letter.title },
+    people,
+    version: null,
+  })
+  return accept(made)
+}

@@ -1,0 +1,215 @@
+import type { z } from "zod"
+import type { AuditRecord } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/audit/store"
+import { mayCheckVersion } from "@/lib/events/policy"
+import { inEventAs, lockForDay } from "@/lib/events/store/lock"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { latestPublished, publishedPlan } from "@/lib/itineraries/queries/versions"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { storable } from "@/lib/kernel/storable"
+import { dayOf, instantOfField } from "@/lib/kernel/zoned"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
+import { maySendNotices } from "@/lib/notices/policy"
+import { audience } from "@/lib/notices/schema"
+import type { SentNotice } from "@/lib/notices/store/create"
+import { writeNotice } from "@/lib/notices/store/send"
+import { tellPeople } from "@/lib/notices/store/tell-people"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { printFontCoverage } from "@/lib/platform/fonts"
+import { unitAgentsOf } from "@/lib/units/queries/units"
+import { unitsOfPerson } from "@/lib/units/rules/replies"
+import { letterDesk, paperOfLetter } from "../queries"
+import {
+  changesBetween,
+  draftedLetter,
+  letterRecipients,
+  plannedParts,
+  staleParts,
+  tellsOfChange,
+} from "../rules/draft"
+import { isAnnexFile, letterBody } from "../rules/paper"
+import { type draftLetterAsk, type editLetterAsk, type letterAsk, letterContent, type signLetterAsk } from "../schema"
+
+const MOST_LETTERS = 100
+const MOST_FILES = 6
+const LARGEST_FILE_MB = 8
+
+type Ask = z.output<typeof letterAsk>
+const letterRecord = (eventId: string, action: string, { id, title }: { id: string; title: string }): AuditRecord => ({
+  eventId,
+  action,
+  subject: { kind: "letter", id, title },
+})
+
+/** A letter that has not been sent, as it was seen. Refusals: changed_meanwhile, letter_sent, and those of `lockForDay`. */
+async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Ask, may = maySendNotices) {
+  const access = await lockForDay(tx, actor, eventId, may)
+  if (!access.ok) return access
+  const { letters, ground } = await letterDesk(access.value.event, tx)
+  const letter = letters.find(({ id }) => id === letterId)
+  if (letter?.revision !== revision) return refuse({ code: "changed_meanwhile" })
+  return letter.noticeId ? refuse({ code: "letter_sent" }) : accept({ letter, ground })
+}
+
+/** Writes a letter from the plan, or one of change from two published versions. Refusals: no_such_meeting, no_change_published, letter_too_long, too_many_records. */
+export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z.output<typeof draftLetterAsk>) =>
+  inEventAs(actor, eventId, maySendNotices, async (tx, event) => {
+    const { ground, letters } = await letterDesk(event, tx)
+    if (letters.length >= MOST_LETTERS) return refuse({ code: "too_many_records" })
+    if (meetingId && ground.plan.meetings.every(({ id }) => id !== meetingId))
+      return refuse({ code: "no_such_meeting" })
+    const latest = tellsOfChange(kind) && (await latestPublished(tx, eventId))
+    const before = latest && (await publishedPlan(tx, eventId, since ?? latest.number - 1))
+    const changed = latest && before ? changesBetween(before, latest.snapshot, meetingId, event.zone) : undefined
+    if (kind === "change" && !changed?.changes) return refuse({ code: "no_change_published" })
+    const { issuer = (await officeSettingsOf(tx)).name.slice(0, 40), series } = letters.at(-1) ?? {}
+    // Putting off or calling off a whole event concerns everybody, whatever the last version changed.
+    const { data: content } = letterContent.safeParse({
+      ...draftedLetter(kind, meetingId, ground),
+      ...((kind === "change" || meetingId) && changed),
+      issuer,
+      series,
+    })
+    if (!content) return refuse({ code: "letter_too_long" })
+    const { id } = await tx.letter.create({ data: { eventId, content, authorIds: [actorId(actor)] } })
+    await writeAudit(tx, actor, letterRecord(eventId, "letter.create", { id, ...content }))
+    return accept({ letterId: id })
+  })
+
+/** Changes a letter, which takes its signature away; its number stays. `refill` replaces the parts that the plan has changed. Refuses annex_refused, letter_too_long. */
+export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAsk>): Promise<Outcome<null>> {
+  const upload = ask.edit === "attach" && {
+    name: storable(ask.file.name.slice(-100)),
+    bytes: new Uint8Array(await ask.file.arrayBuffer()),
+  }
+  return inTransaction<Outcome<null>>(async (tx) => {
+    const open = await openLetter(tx, actor, ask)
+    if (!open.ok) return open
+    const { letter, ground } = open.value
+    const { id } = letter
+    if (
+      upload &&
+      (!isAnnexFile(upload.name, upload.bytes) ||
+        upload.bytes.length > LARGEST_FILE_MB * 2 ** 20 ||
+        letter.files >= MOST_FILES)
+    )
+      return refuse({ code: "annex_refused", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
+    if (upload) await tx.letterFile.create({ data: { ...upload, letterId: id }, select: { id: true } })
+    if (ask.edit === "detach") await tx.letterFile.deleteMany({ where: { id: ask.fileId, letterId: id } })
+    const planned = plannedParts(ground, letter.meetingId)
+    const refilled = ask.edit === "refill" && { planned, ...pick(planned, staleParts(letter, ground)) }
+    const { data: content } = letterContent.safeParse({
+      ...letter,
+      ...refilled,
+      ...(ask.edit === "fields" && ask.fields),
+    })
+    if (!content) return refuse({ code: "letter_too_long" })
+    if (ask.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
+    const data = {
+      content,
+      revision: ask.revision + 1,
+      authorIds: [...new Set([...letter.authorIds, actorId(actor)])],
+      signedBy: "",
+      signedAt: null,
+      paper: Prisma.DbNull,
+    }
+    await (ask.edit === "remove" ? tx.letter.delete({ where: { id } }) : tx.letter.update({ where: { id }, data }))
+    await writeAudit(tx, actor, {
+      ...letterRecord(ask.eventId, ask.edit === "remove" ? "letter.delete" : "letter.update", letter),
+      before: { number: letter.number },
+    })
+    return accept(null)
+  })
+}
+
+/**
+ * 签发, by somebody who wrote none of it: gives it the next number of its series and year, and freezes it. Refusals: letter_own,
+ * letter_lacks, letter_stale, letter_number_used, letter_unprintable.
+ */
+export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const open = await openLetter(tx, actor, ask, (one, membership) => mayCheckVersion(one, membership, ""))
+    if (!open.ok) return open
+    const { letter, ground } = open.value
+    if (letter.signed) return refuse({ code: "changed_meanwhile" })
+    if (letter.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
+    if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
+    const series = `${letter.series}〔${dayOf(now, ground.event.zone).slice(0, 4)}〕`
+    let { number } = letter
+    if (!number.startsWith(series) || ask.serial) {
+      const [row] = await tx.$queryRaw<{ last: number }[]>`
+        INSERT INTO "LetterSeries" AS old VALUES (${series}, ${ask.serial ?? 1}) ON CONFLICT (name) DO UPDATE SET last = greatest(old.last + 1, excluded.last) RETURNING last`
+      if (ask.serial && row?.last !== ask.serial) return refuse({ code: "letter_number_used", next: row?.last })
+      number = `${series}${row?.last}号`
+    }
+    const signature = { number, signedBy: actor.name, signedAt: now }
+    const paper = await paperOfLetter({ ...letter, ...signature }, ground, now, tx)
+    const needs = {
+      ...pick(letter, ["issuer", "series", "addressees"]),
+      reason: !tellsOfChange(letter.kind) || letter.reason,
+      annex: paper.tables.every(({ rows }) => rows.length > 0),
+    }
+    const [what] = Object.entries(needs).find(([, given]) => !given) ?? []
+    if (what) return refuse({ code: "letter_lacks", what })
+    const names = [...new Set(JSON.stringify({ ...paper, tables: [] }))].filter(
+      (sign) => !printFontCoverage().has(sign.codePointAt(0) ?? 0),
+    )
+    if (names.length > 0) return refuse({ code: "letter_unprintable", names })
+    await tx.letter.update({ where: { id: letter.id }, data: { ...signature, paper }, select: { id: true } })
+    await writeAudit(tx, actor, { ...letterRecord(ask.eventId, "letter.sign", letter), after: { number } })
+    return accept(null)
+  })
+
+/** Sends a signed letter to its people in the caller's transaction, and tells their liaisons. Refusals: letter_unsigned, letter_stale, and as `writeNotice`. */
+export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Date): Promise<Outcome<SentNotice>> {
+  const open = await openLetter(tx, actor, ask)
+  if (!open.ok) return open
+  const { letter, ground } = open.value
+  const { event, plan } = ground
+  if (!letter.signed) return refuse({ code: "letter_unsigned" })
+  if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
+  const participationIds = letterRecipients(letter, ground)
+  const answerBy = instantOfField(letter.answerBy, event.zone)
+  const title = `${letter.title.replaceAll("\n", "")}（${letter.number}）`
+  const body = [...letterBody(letter, event.zone).map(({ text }) => text), letter.contact].join("\n")
+  const gist = letter.changes || letter.time + letter.place
+  const input = {
+    eventId: event.id,
+    title,
+    body,
+    answerBy,
+    wantsAnswer: answerBy !== null,
+    meetingId: letter.meetingId,
+    asksAbout: "EVENT" as const,
+    audience: { ...audience.parse({}), participationIds },
+  }
+  const sent = await writeNotice(tx, actor, { ...input, gist }, now)
+  if (!sent.ok) return sent
+  await tx.letter.update({ where: { id: letter.id }, data: { noticeId: sent.value.noticeId }, select: { id: true } })
+  const units = new Set(participationIds.flatMap((id) => listedAs(plan.participants, id) ?? []).flatMap(unitsOfPerson))
+  const to = (await unitAgentsOf(event.id, tx)).flatMap(({ unit, role, participationId }) =>
+    role === "liaison" && units.has(unit) ? participationId : [],
+  )
+  await tellPeople(
+    tx,
+    event,
+    {
+      key: `notice:${sent.value.noticeId}`,
+      to,
+      among: participationIds.length,
+      words: () => ({ title, body, lines: [], short: { kind: "notice", gist } }),
+    },
+    now,
+  )
+  return sent
+}
+
+export const sendLetter = (actor: Actor, ask: Ask, now: Date) =>
+  inTransaction((tx) => writeLetterNotice(tx, actor, ask, now), { timeoutMs: 60_000 })

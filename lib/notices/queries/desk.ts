@@ -1,0 +1,28 @@
+import { eventFor } from "@/lib/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { knownSearchKey } from "@/lib/people/queries/search-keys"
+import { db } from "@/lib/platform/db"
+import { mayReadPresence } from "@/lib/presence/policy"
+import { receiptPage } from "../rules/receipt-page"
+import type { ReceiptView } from "../schema/receipt-view"
+import { receiptLines, receiptsFor } from "./receipts"
+/** The receipts of a notice to count, and one page of them in full. Null as for `receiptsFor`. */
+export async function receiptDesk(actor: Actor, eventId: string, view: ReceiptView) {
+  if (!mayReadPresence(actor) || !(await eventFor(actor, eventId))) return null
+  // The plan, or the newest notice before one is published.
+  const newest = await db().notice.findFirst({
+    where: { eventId },
+    orderBy: [{ kind: "asc" }, { createdAt: "desc" }, { id: "desc" }],
+    select: { id: true, kind: true },
+  })
+  const noticeId = view.notice || (newest?.kind === "EXPLICIT" ? newest.id : null)
+  const receipts = await receiptLines(db(), eventId, noticeId)
+  const page = receiptPage(receipts, view, knownSearchKey)
+  const rows = await receiptsFor(
+    actor,
+    eventId,
+    noticeId,
+    page.rows.map(({ participationId }) => participationId),
+  )
+  return rows && { noticeId, receipts, page: { ...page, rows } }
+}

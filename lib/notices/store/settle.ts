@@ -1,0 +1,78 @@
+import { addMinutes } from "date-fns"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { DeliveryReport, SendingChannel } from "@/lib/kernel/channels"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { storable } from "@/lib/kernel/storable"
+import type { MailTransport } from "@/lib/platform/channels/sender"
+import { db, PREPARED } from "@/lib/platform/db"
+import { copyOfKey } from "../rules/mail-key"
+/**
+ * Gives up the messages that `which` selects. Each that has another channel goes on there as a new message, in the same statement.
+ * A notice that only such a message carried counts as not sent again.
+ */
+export async function giveUp(which: Prisma.Sql, reason: string, now: Date): Promise<void> {
+  await db().$executeRaw`
+    WITH failed AS (
+      UPDATE "OutboxMessage" SET "failedAt" = ${now}, "sentAt" = NULL, "lockedUntil" = NULL, "lastError" = ${storable(reason).slice(0, 500)}
+      WHERE "failedAt" IS NULL AND ${which} RETURNING *
+    ), unsent AS (
+      UPDATE "NoticeRecipient" SET "mailedAt" = NULL FROM failed
+      WHERE failed.kind = 'notice' AND "noticeId" = split_part("dedupeKey", ':', 2) AND "participationId" = split_part("dedupeKey", ':', 3))
+    INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, fallback, round, "urgentBy", paused, "nextTryAt", "createdAt")
+    SELECT id || '-' || fallback[1], kind, "dedupeKey" || ':' || fallback[1], payload, fallback[1], fallback[2:], round, "urgentBy", paused, ${now}, ${now}
+    FROM failed WHERE fallback <> '{}' ON CONFLICT DO NOTHING`
+}
+
+/** Notes that the other side has accepted a message, also with the notice that it carries. */
+export async function markSent(
+  { id, dedupeKey }: { id: string; dedupeKey: string },
+  providerId: string | null,
+  now: Date,
+): Promise<void> {
+  const { noticeId = "", participationId = "" } = copyOfKey(dedupeKey) ?? {}
+  await db().$executeRaw`
+    ${PREPARED} WITH copy AS (
+      UPDATE "NoticeRecipient" SET "mailedAt" = ${now} WHERE "noticeId" = ${noticeId} AND "participationId" = ${participationId} AND "mailedAt" IS NULL)
+    UPDATE "OutboxMessage" SET attempts = attempts + 1, "sentAt" = ${now}, "nextTryAt" = ${now}, "failedAt" = NULL, "lockedUntil" = NULL, "lastError" = NULL,
+      "providerId" = ${providerId} WHERE id = ${id} AND "sentAt" IS NULL`
+}
+
+/** Takes what a channel says of a message that it had accepted. A repeated report changes nothing. False when the message is not known. */
+export async function takeReport(
+  channel: SendingChannel,
+  { providerId, state, reason }: DeliveryReport,
+  now: Date,
+): Promise<boolean> {
+  const row = await db().outboxMessage.findFirst({
+    where: { channel, providerId: storable(providerId) },
+    omit: { payload: true },
+  })
+  if (!row) return false
+  if (state === "failed") await giveUp(Prisma.sql`id = ${row.id} AND "deliveredAt" IS NULL`, reason ?? "", now)
+  else
+    await db().outboxMessage.update({
+      where: { id: row.id },
+      data: { deliveredAt: row.deliveredAt ?? now, readAt: row.readAt ?? (state === "read" ? now : null) },
+    })
+  return true
+}
+
+/** Asks a vendor who reports nothing by itself: a minute after sending, then hourly for a day while it is open. */
+export async function askForReports(channel: SendingChannel, { ask }: MailTransport, now: Date): Promise<void> {
+  if (!ask) return
+  const where = {
+    channel,
+    deliveredAt: null,
+    sentAt: { gt: addMinutes(now, -DAY) },
+    nextTryAt: { lte: addMinutes(now, -1) },
+  }
+  for (const { providerId } of await db().outboxMessage.updateManyAndReturn({
+    where,
+    data: { nextTryAt: addMinutes(now, 60) },
+    select: { providerId: true },
+    limit: 20,
+  })) {
+    const report = providerId && (await ask(providerId))
+    if (report) await takeReport(channel, report, now)
+  }
+}

@@ -1,0 +1,172 @@
+import { createHash, createHmac, randomUUID } from "node:crypto"
+import { z } from "zod"
+import type { ChannelSettings, DeliveryReport } from "@/lib/kernel/channels"
+import type { Mail, MailTransport } from "./sender"
+import { askVendor, messageMark, NotSent, transportOf } from "./sender"
+
+type Send = (settings: ChannelSettings, mail: Mail) => Promise<string | undefined>
+
+const word = z.string().optional()
+const hmac = (key: string | Buffer, text: string): Buffer => createHmac("sha256", key).update(text).digest()
+const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex")
+/** Characters that a variable of an approved template may have. */
+const LONGEST_VALUE = 35
+
+function variablesOf({ variables }: ChannelSettings, { values }: Mail): [string, string][] {
+  return variables
+    .split(/[\s,]/)
+    .filter(Boolean)
+    .map((name) => {
+      const signs = [...(values?.[name] ?? "")]
+      if (signs.length === 0) throw new NotSent("never", "field_missing")
+      return [name, signs.length > LONGEST_VALUE ? `${signs.slice(0, LONGEST_VALUE - 1).join("")}…` : signs.join("")]
+    })
+}
+
+/** The office's own gateway (docs/notices.md). */
+const gateway: Send = async ({ url, secret, sign, template }, mail) => {
+  const body = JSON.stringify({
+    id: messageMark(mail),
+    phone: mail.to,
+    text: `【${sign}】${mail.text}`,
+    template,
+    values: mail.values,
+  })
+  const timestamp = String(Math.floor(Date.now() / 1000))
+  const headers = { "X-Timestamp": timestamp, "X-Signature": hmac(secret, `${timestamp}\n${body}`).toString("hex") }
+  const said = await askVendor(z.object({ ok: z.boolean(), id: word, reason: word }), url, {
+    body,
+    headers,
+    sends: true,
+  })
+  if (!said.ok) throw new NotSent("never", said.reason ?? "refused")
+  return said.id ?? messageMark(mail)
+}
+
+const percent = (text: string): string =>
+  encodeURIComponent(text).replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
+
+/** The query of a request to 阿里云 with its signature (RPC style, version 1.0). */
+export function aliyunQuery(parameters: Readonly<Record<string, string>>, secret: string): string {
+  const query = Object.keys(parameters)
+    .sort()
+    .map((name) => `${percent(name)}=${percent(parameters[name] ?? "")}`)
+    .join("&")
+  return `${query}&Signature=${percent(
+    createHmac("sha1", `${secret}&`)
+      .update(`GET&%2F&${percent(query)}`)
+      .digest("base64"),
+  )}`
+}
+
+const aliyun: Send = async (settings, mail) => {
+  const query = aliyunQuery(
+    {
+      Action: "SendSms",
+      Version: "2017-05-25",
+      Format: "JSON",
+      RegionId: "cn-hangzhou",
+      AccessKeyId: settings.account,
+      SignatureMethod: "HMAC-SHA1",
+      SignatureVersion: "1.0",
+      SignatureNonce: randomUUID(),
+      Timestamp: `${new Date().toISOString().slice(0, 19)}Z`,
+      PhoneNumbers: mail.to,
+      SignName: settings.sign,
+      TemplateCode: settings.template,
+      TemplateParam: JSON.stringify(Object.fromEntries(variablesOf(settings, mail))),
+    },
+    settings.secret,
+  )
+  const { Code, BizId } = await askVendor(
+    z.object({ Code: z.string(), BizId: word }),
+    `${settings.url || "https://dysmsapi.aliyuncs.com/"}?${query}`,
+    { sends: true },
+  )
+  if (Code === "OK") return BizId
+  throw new NotSent(
+    /MOBILE|BLACK|PARAM/.test(Code) ? "never" : Code.includes("BUSINESS_LIMIT") ? "later" : "server",
+    Code,
+  )
+}
+
+/** The Authorization header of a request to 腾讯云 (TC3-HMAC-SHA256). `seconds` since the epoch. */
+export function tencentAuthorization(
+  { account, secret }: Pick<ChannelSettings, "account" | "secret">,
+  host: string,
+  body: string,
+  seconds: number,
+): string {
+  const scope = [new Date(seconds * 1000).toISOString().slice(0, 10), "sms", "tc3_request"]
+  const request = `POST\n/\n\ncontent-type:application/json; charset=utf-8\nhost:${host}\n\ncontent-type;host\n${sha256(body)}`
+  const key = scope.reduce<string | Buffer>(hmac, `TC3${secret}`)
+  const signature = hmac(key, `TC3-HMAC-SHA256\n${seconds}\n${scope.join("/")}\n${sha256(request)}`).toString("hex")
+  return `TC3-HMAC-SHA256 Credential=${account}/${scope.join("/")}, SignedHeaders=content-type;host, Signature=${signature}`
+}
+
+const status = z.object({ Code: z.string(), SerialNo: word })
+const tencentAnswer = z.object({
+  Response: z.object({ Error: status.optional(), SendStatusSet: z.array(status).optional() }),
+})
+
+const tencent: Send = async (settings, mail) => {
+  const url = settings.url || "https://sms.tencentcloudapi.com/"
+  const seconds = Math.floor(Date.now() / 1000)
+  const body = JSON.stringify({
+    PhoneNumberSet: [`+86${mail.to}`],
+    SmsSdkAppId: settings.agent,
+    SignName: settings.sign,
+    TemplateId: settings.template,
+    TemplateParamSet: variablesOf(settings, mail).map(([, value]) => value),
+  })
+  const headers = {
+    Authorization: tencentAuthorization(settings, new URL(url).host, body, seconds),
+    "X-TC-Action": "SendSms",
+    "X-TC-Version": "2021-01-11",
+    "X-TC-Region": "ap-guangzhou",
+    "X-TC-Timestamp": String(seconds),
+  }
+  const { Response: said } = await askVendor(tencentAnswer, url, { body, headers, sends: true })
+  const { Code = "", SerialNo } = said.Error ?? said.SendStatusSet?.[0] ?? {}
+  if (Code === "Ok") return SerialNo
+  throw new NotSent(
+    Code.startsWith("LimitExceeded.Phone")
+      ? "later"
+      : /PhoneNumber|Sensitive|InvalidParameterValue/.test(Code)
+        ? "never"
+        : "server",
+    Code,
+  )
+}
+
+export const smsTransport = (settings: ChannelSettings): MailTransport =>
+  transportOf((mail) =>
+    (settings.provider === "aliyun" ? aliyun : settings.provider === "tencent" ? tencent : gateway)(settings, mail),
+  )
+
+const id = z.string().min(1).max(200)
+
+/** What a gateway, a mail service, 阿里云 or 腾讯云 posts about messages. */
+export const postedReports = z
+  .array(
+    z.union([
+      z
+        .object({ id, state: z.enum(["delivered", "read", "failed"]), reason: word })
+        .transform(({ id: providerId, ...rest }): DeliveryReport => ({ providerId, ...rest })),
+      z.object({ biz_id: id, success: z.boolean(), err_code: word }).transform(
+        (one): DeliveryReport => ({
+          providerId: one.biz_id,
+          state: one.success ? "delivered" : "failed",
+          reason: one.err_code,
+        }),
+      ),
+      z.object({ sid: id, report_status: z.string(), errmsg: word }).transform(
+        (one): DeliveryReport => ({
+          providerId: one.sid,
+          state: one.report_status === "SUCCESS" ? "delivered" : "failed",
+          reason: one.errmsg,
+        }),
+      ),
+    ]),
+  )
+  .max(1000)

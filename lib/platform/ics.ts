@@ -1,0 +1,113 @@
+import { ICalAlarmType, ICalCalendar, ICalCalendarMethod, ICalEventStatus } from "ical-generator"
+import type { MailedInvitation } from "@/lib/kernel/invitation"
+import { offsetOf } from "@/lib/kernel/zone-offset"
+import type { Zone } from "@/lib/kernel/zoned"
+
+/** A calendar entry. `uid` never changes; every change raises `sequence` (RFC 5545 §3.8.7.4). */
+export type IcsEntry = {
+  uid: string
+  sequence: number
+  /** When this revision of the entry was made. */
+  stamp: Date
+  start: Date
+  end: Date
+  title: string
+  place: string
+  text: string
+  kind: string
+  cancelled: boolean
+  /** A requested room that has not been approved yet. */
+  tentative?: boolean
+  /** The page that says more. */
+  url?: string
+  /** Reminds this many minutes before the start. */
+  alarmMinutes?: number
+}
+
+/** How often subscribers should reload (REFRESH-INTERVAL, RFC 7986): every hour. */
+const REFRESH_SECONDS = 3600
+
+/** Removes control characters that calendars cannot contain. */
+const clean = (text: string): string => text.replace(/[\p{Cc}\ufffe\uffff]/gu, (sign) => (sign === "\n" ? sign : ""))
+
+/** A TEXT value (RFC 5545 §3.3.11). The library escapes those of entries, but not the name of the calendar. */
+const escaped = (text: string): string => text.replace(/[\\;,]/g, (sign) => `\\${sign}`).replace(/\n/g, "\\n")
+
+/** Writes a calendar (RFC 5545, 7986) with a name and a refresh interval. Times are in UTC. */
+export function writeIcs(name: string, entries: readonly IcsEntry[]): string {
+  const calendar = new ICalCalendar({
+    prodId: { company: "huiwu", product: "huiwu" },
+    name: escaped(clean(name)),
+    ttl: REFRESH_SECONDS,
+  })
+  for (const entry of entries) addEntry(calendar, entry)
+  return calendar.toString()
+}
+
+function addEntry(calendar: ICalCalendar, entry: IcsEntry) {
+  const made = calendar.createEvent({
+    id: entry.uid,
+    sequence: entry.sequence,
+    stamp: entry.stamp,
+    start: entry.start,
+    end: entry.end,
+    summary: clean(entry.title),
+    location: clean(entry.place) || null,
+    description: clean(entry.text) || null,
+    status: entry.cancelled
+      ? ICalEventStatus.CANCELLED
+      : entry.tentative
+        ? ICalEventStatus.TENTATIVE
+        : ICalEventStatus.CONFIRMED,
+  })
+  if (entry.url) made.url(entry.url)
+  if (entry.alarmMinutes && !entry.cancelled)
+    made.createAlarm({
+      type: ICalAlarmType.display,
+      trigger: entry.alarmMinutes * 60,
+      description: clean(entry.title),
+    })
+  if (entry.kind !== "") made.createCategory({ name: clean(entry.kind) })
+  return made
+}
+
+/**
+ * A calendar of one entry in the local time of a zone, with the zone's definition. Where clocks are changed during the year it stays
+ * in UTC: a definition without the rules for that would be wrong.
+ */
+function inLocalTime(calendar: string, { start, end }: IcsEntry, zone: Zone): string {
+  const offset = offsetOf(start.getTime(), zone)
+  const around = [end.getTime(), ...[0, 6].map((month) => Date.UTC(start.getUTCFullYear(), month))]
+  if (around.some((at) => offsetOf(at, zone) !== offset)) return calendar
+  const digits = (at: number): string => new Date(at).toISOString().replace(/[-:]/g, "").slice(0, 15)
+  const shift = (offset < 0 ? "-" : "+") + digits(Math.abs(offset)).slice(9, 13)
+  const defined = [
+    "BEGIN:VTIMEZONE",
+    `TZID:${zone}`,
+    "BEGIN:STANDARD",
+    "DTSTART:19700101T000000",
+    `TZOFFSETFROM:${shift}`,
+    `TZOFFSETTO:${shift}`,
+    "END:STANDARD",
+    "END:VTIMEZONE",
+  ]
+  return calendar
+    .replace(/\nDTSTART:\w+/, `\nDTSTART;TZID=${zone}:${digits(start.getTime() + offset)}`)
+    .replace(/\nDTEND:\w+/, `\nDTEND;TZID=${zone}:${digits(end.getTime() + offset)}`)
+    .replace("BEGIN:VEVENT", [...defined, "BEGIN:VEVENT"].join("\r\n"))
+}
+
+/** One entry as an invitation, or as its cancellation (RFC 5546 §3.2.2, §3.2.5). */
+export function writeInvitation({ zone, organizer, attendee, stamp, start, end, ...rest }: MailedInvitation) {
+  const entry = { ...rest, kind: "", stamp: new Date(stamp), start: new Date(start), end: new Date(end) }
+  const method = entry.cancelled ? ("CANCEL" as const) : ("REQUEST" as const)
+  const calendar = new ICalCalendar({
+    prodId: { company: "huiwu", product: "huiwu" },
+    method: ICalCalendarMethod[method],
+  })
+  const party = ({ name, email }: typeof attendee) => ({ email, name: name.replace(/["\\\p{Cc}]/gu, "") || email })
+  addEntry(calendar, entry)
+    .organizer(party(organizer))
+    .createAttendee({ ...party(attendee), rsvp: !entry.cancelled })
+  return { method, content: inLocalTime(`${calendar}\r\n`, entry, zone) }
+}

@@ -1,0 +1,33 @@
+import { once } from "node:events"
+import { type AddressInfo, createServer } from "node:net"
+import { createInterface } from "node:readline"
+
+/** Enough of IMAP4rev1 to read one mailbox and set flags. A mail's UID is its place, from 1. */
+export async function startImapServer(password: string) {
+  const mails: { source: string; flags: string }[] = []
+  function untagged(command: string, [first, ...more]: string[]): string | undefined {
+    const mail = mails[Number(first) - 1]
+    if (command === "STORE" && mail) mail.flags = more.join(" ")
+    return {
+      CAPABILITY: "CAPABILITY IMAP4rev1",
+      LIST: 'LIST () "/" INBOX',
+      SELECT: `${mails.length} EXISTS`,
+      SEARCH: ["SEARCH", ...mails.flatMap(({ flags }, at) => (flags.includes("Seen") ? [] : at + 1))].join(" "),
+      FETCH: mail && `${first} FETCH (UID ${first} BODY[]<0> {${Buffer.byteLength(mail.source)}}\r\n${mail.source})`,
+    }[command]
+  }
+  const server = createServer({ noDelay: true }, (socket) => {
+    socket.on("error", () => {}).write("* OK ready\r\n")
+    createInterface({ input: socket })
+      .on("error", () => {})
+      .on("line", (line) => {
+        const [tag, command = "", ...words] = line.replace(" UID ", " ").split(" ")
+        const said = untagged(command, words)
+        socket.write(
+          `${said ? `* ${said}\r\n` : ""}${tag} ${command === "LOGIN" && !line.includes(password) ? "NO" : "OK"} done\r\n`,
+        )
+      })
+  }).listen(0, "127.0.0.1")
+  await once(server, "listening")
+  return { mails, url: `imap://127.0.0.1:${(server.address() as AddressInfo).port}`, stop: () => server.close() }
+}

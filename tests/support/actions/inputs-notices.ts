@@ -1,0 +1,31 @@
+import type { Trial } from "./inputs"
+import { WORLD } from "./world"
+
+const { eventId, personId, staffId, recipientId, leaveId } = WORLD
+const letter = { eventId, letterId: "letter", revision: 0 }
+const mayRefuse = ["changed_meanwhile"]
+
+export const noticeInputs: Record<string, Trial> = {
+  tryNoticeAction: { input: { eventId, title: "通知", body: "请到会", audience: { everybody: true } } },
+  tryPublishingAction: { input: { eventId }, mayRefuse: ["nobody_chosen"] },
+  steerRoundAction: { input: { eventId, round: "notice:1", how: "pause" }, mayRefuse: ["no_such_message"] },
+  noticeSettingsAction: { input: { eventId, headsFirst: true } },
+  chooseChannelsAction: { input: { eventId, participationIds: [personId], channels: ["sms"] } },
+  inviteEverybodyAction: { input: { eventId } },
+  unitAgentAction: {
+    input: { eventId, unit: "教育局", role: "liaison", participationId: staffId },
+    mayRefuse: ["no_such_group"],
+  },
+  previewRepliesAction: { input: { eventId, file: new File(["姓名,答复\n"], "回执.csv") } },
+  takeRepliesAction: { input: { eventId, lines: [{ participationId: personId, answer: "ATTEND" }] } },
+  settleReplyAction: { input: { eventId, participationId: personId, how: "own", seen: "" }, mayRefuse },
+  endorseLeaveAction: { input: { eventId, presenceId: leaveId, decision: "APPROVED" }, mayRefuse: ["no_such_leave"] },
+  recordCallAction: { input: { eventId, recipientId, result: "calling" } },
+  draftLetterAction: { input: { eventId, kind: "meeting", meetingId: null } },
+  editLetterAction: { input: { ...letter, edit: "refill" }, mayRefuse },
+  signLetterAction: { input: letter, mayRefuse, allowedFor: ["checker"] },
+  sendLetterAction: { input: letter, mayRefuse },
+  tryLetterAction: { input: letter, mayRefuse },
+  saveChannelAction: { input: { kind: "feishu", account: "app", secret: "secret" } },
+  testChannelAction: { input: { kind: "sms", to: "13900000000" }, mayRefuse: ["channel_off"] },
+}
