@@ -26,6 +26,10 @@ export function routeOf(
     : route
 }
 
+/** Whether a message would leave, and not only wait for a mail server. */
+export const hasOpenChannel = (open: OpenChannels, route: readonly PersonalChannel[]): boolean =>
+  route.some((kind) => open.has(kind))
+
 /** Up to 70 characters are one segment; a longer text is cut into 67s. The signature in its brackets counts. */
 export const smsSegments = (characters: number, sign: string): number => {
   const all = characters + sign.length + 2

@@ -1,4 +1,5 @@
 import { routedPeople } from "@/lib/channels/queries"
+import { hasOpenChannel } from "@/lib/channels/rules"
 import type { Tx } from "@/lib/platform/db"
 import { several } from "../rules/several"
 import type { ChangeLines, Named } from "../schema/lines"
@@ -12,6 +13,6 @@ export async function toldLine(eventId: string, people: readonly Named[], tx: Tx
   )
   return {
     ...several(people),
-    mailed: routed.people.filter(({ route }) => route.some((kind) => routed.open.has(kind))).length,
+    mailed: routed.people.filter(({ route }) => hasOpenChannel(routed.open, route)).length,
   }
 }

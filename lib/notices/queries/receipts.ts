@@ -45,11 +45,10 @@ export type ReceiptRow = {
   standing: Standing
   /** "" for an actor who may not see personal data. */
   phone: string
-  hasEmail: boolean
 }
 
 /** `askedMeetingId`: the meeting the notice asks about, if it asks about one. */
-type Raw = Omit<ReceiptRow, "standing" | "hasEmail"> & { email: string; askedMeetingId: string | null }
+type Raw = Omit<ReceiptRow, "standing"> & { askedMeetingId: string | null }
 
 /**
  * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
@@ -116,14 +115,13 @@ export async function receiptRows(
   const rows = await tx.$queryRaw<Raw[]>`
     SELECT ${LINE_COLUMNS}, ${ANSWER_COLUMNS}, r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
       r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, p.unit, r."readAt",
-      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone, p.email
+      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
-  return rows.map(({ email, phone, askedMeetingId: _, ...row }) => ({
+  return rows.map(({ phone, askedMeetingId: _, ...row }) => ({
     ...row,
     standing: standingIn(row),
     phone: phones ? phone : "",
-    hasEmail: email !== "",
   }))
 }
 

@@ -1,6 +1,7 @@
 import { delegateLanguages } from "@/lib/accounts/store/language"
 import { makeMissingLinks } from "@/lib/accounts/store/link-rows"
 import { routedPeople } from "@/lib/channels/queries"
+import { hasOpenChannel } from "@/lib/channels/rules"
 import type { EventHead } from "@/lib/events/schema"
 import type { ShortKind } from "@/lib/events/schema/notices"
 import type { Locale } from "@/lib/kernel/locale"
@@ -119,6 +120,6 @@ export async function tellPeople(
   return {
     reached: reached.length,
     mails: await inChunks(reached, messageTo, (some) => enqueue(tx, some, now)),
-    toCall: people.filter(({ route }) => !route.some((kind) => open.has(kind))).map(({ name }) => name),
+    toCall: people.filter(({ route }) => !hasOpenChannel(open, route)).map(({ name }) => name),
   }
 }
