@@ -1,8 +1,9 @@
 // Generates what the code imports from lib/generated: the types of the messages, the Prisma client, and the files of a
-// delegate's page.
+// delegate's page. Then compiles the command.
 
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
+import { compile } from "./compile.mjs"
 import { writeMessageTypes } from "./message-types.mjs"
 import { writeOwnPageFiles } from "./own-page-files.mjs"
 
@@ -23,3 +24,4 @@ if (done.status !== 0) {
   process.exit(done.status ?? 1)
 }
 await writeOwnPageFiles(at)
+await compile()

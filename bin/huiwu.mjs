@@ -1,6 +1,5 @@
 #!/usr/bin/env node
-import { fileURLToPath } from "node:url"
-import { register } from "tsx/esm/api"
+import { moduleLoader } from "./load.mjs"
 
 const [major, minor] = process.versions.node.split(".").map(Number)
 if (major < 20 || (major === 20 && minor < 19)) {
@@ -9,7 +8,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   )
   process.exit(2)
 }
-process.env.HUIWU_ROOT ??= fileURLToPath(new URL("..", import.meta.url)).replace(/\/$/, "")
-register({ tsconfig: fileURLToPath(new URL("../tsconfig.json", import.meta.url)) })
-const { main } = await import("../lib/cli/main.ts")
-process.exitCode = await main(process.argv.slice(2))
+const argv = process.argv.slice(2)
+const load = await moduleLoader({ fromSources: ["dev", "demo", "bench", "drill"].includes(argv[0]) })
+const { main } = await load("lib/cli/main")
+process.exitCode = await main(argv)

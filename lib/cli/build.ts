@@ -38,8 +38,8 @@ export function isStale(): boolean {
 /** Runs bin/generate.mjs when what it writes is missing or older than its sources. */
 export function generate(): void {
   if (isBundle()) return
-  const last = at("lib/generated/own-page.ts")
-  const sources = ["prisma/schema", "app", "components", "lib/attendance"].map((name) => newest(at(name)))
+  const last = at(".compiled/manifest.json")
+  const sources = ["prisma/schema", "app", "components", "lib"].map((name) => newest(at(name)))
   if (existsSync(last) && statSync(last).mtimeMs >= Math.max(...sources)) return
   runNode([at("bin/generate.mjs")], "未能生成数据库客户端。", "Generating the database client failed.")
 }

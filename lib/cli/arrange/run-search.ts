@@ -1,4 +1,6 @@
+import path from "node:path"
 import { Worker } from "node:worker_threads"
+import { productRoot } from "@/lib/platform/root"
 import type { LoopAsk, LoopNews } from "./loop"
 
 /**
@@ -7,7 +9,7 @@ import type { LoopAsk, LoopNews } from "./loop"
  */
 export function runSearch(ask: LoopAsk, tell: (news: LoopNews) => void): Promise<LoopNews> {
   const stop = new Int32Array(new SharedArrayBuffer(4))
-  const worker = new Worker(new URL("./worker.mjs", import.meta.url), { workerData: { ask, stop } })
+  const worker = new Worker(path.join(productRoot(), "lib/cli/arrange/worker.mjs"), { workerData: { ask, stop } })
   const interrupt = () => void Atomics.store(stop, 0, 1)
   process.once("SIGINT", interrupt)
   return new Promise<LoopNews>((resolve, reject) => {

@@ -1,5 +1,5 @@
-import { register } from "tsx/esm/api"
+import { moduleLoader } from "../../../bin/load.mjs"
 
-// A thread does not take over how its parent reads TypeScript.
-register()
-await import("./worker.ts")
+// A thread does not take over how its parent loads modules.
+const load = await moduleLoader()
+await load("lib/cli/arrange/worker")

@@ -3,8 +3,10 @@ import path from "node:path"
 
 /** What the built product reads of its own repository. */
 export const OWN = [
+  ".compiled",
   ".next",
   "bin/huiwu.mjs",
+  "bin/load.mjs",
   "deploy",
   "docs/operating.md",
   "instrumentation.ts",

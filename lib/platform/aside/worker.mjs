@@ -1,17 +1,15 @@
 import { constants, setPriority } from "node:os"
-import { fileURLToPath } from "node:url"
-import { register } from "tsx/esm/api"
+import { moduleLoader } from "../../../bin/load.mjs"
 
 // Pages go first.
 setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
 // What runs here runs in place (lib/platform/aside.ts).
 delete process.env.NEXT_RUNTIME
-const root = new URL("../../../", import.meta.url)
-register({ tsconfig: fileURLToPath(new URL("tsconfig.json", root)) })
-const { asking } = await import("../asker.ts")
+const load = await moduleLoader({ fromSources: process.env.NODE_ENV === "development" })
+const { asking } = await load("lib/platform/asker")
 
 /** Runs a task of tasks.ts, or a function that a module of the product exports, for whoever asked for it. */
 export default async ({ module, name, input, from }) => {
-  const tasks = module ? await import(new URL(`${module}.ts`, root).href) : (await import("./tasks.ts")).TASKS
+  const tasks = module ? await load(module) : (await load("lib/platform/aside/tasks")).TASKS
   return asking(from, () => tasks[name](...input))
 }

@@ -1,0 +1,51 @@
+// Compiles the command and what runs beside the web server into .compiled/, which load.mjs prefers to the sources.
+
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { build } from "esbuild"
+import { COMPILED, MANIFEST, root, stampOf } from "./load.mjs"
+
+const ENTRIES = ["lib/cli/main", "lib/cli/arrange/worker", "lib/platform/aside/tasks", "lib/platform/asker"]
+
+/** Packages of many small modules, which Node would read one by one. All others are loaded from node_modules. */
+const INLINED = /^(?:zod|date-fns|@date-fns\/|next-intl|use-intl|intl-messageformat|icu-minify|@formatjs\/)/
+
+/** The modules that are named in a call of `runAside`. */
+function modulesRunAside() {
+  return ["app", "lib"]
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file)))
+    .filter((file) => /\.tsx?$/.test(file))
+    .flatMap((file) => [...readFileSync(join(root, file), "utf8").matchAll(/runAside\(\s*"([^"]+)"/g)])
+    .map(([, module]) => module)
+}
+
+const packages = {
+  name: "packages",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^(?:@[^/]|[^.@/])/ }, ({ path, kind }) => {
+      if (kind === "entry-point" || INLINED.test(path)) return undefined
+      // Next declares no exports, so Node needs the ending.
+      const withEnding = path.startsWith("next/") && existsSync(join(root, "node_modules", `${path}.js`))
+      return { path: withEnding ? `${path}.js` : path, external: true }
+    }),
+}
+
+export async function compile() {
+  const modules = [...new Set([...ENTRIES, ...modulesRunAside()])]
+  rmSync(COMPILED, { recursive: true, force: true })
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: modules.map((module) => ({ in: `${module}.ts`, out: module })),
+    outdir: COMPILED,
+    chunkNames: "shared/[name]-[hash]",
+    bundle: true,
+    splitting: true,
+    platform: "node",
+    format: "esm",
+    target: "node20",
+    metafile: true,
+    plugins: [packages],
+  })
+  const sources = ["package-lock.json", ...Object.keys(metafile.inputs).filter((file) => file.startsWith("lib/"))]
+  writeFileSync(MANIFEST, JSON.stringify({ sources, stamp: stampOf(sources) }))
+}

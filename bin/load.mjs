@@ -1,0 +1,31 @@
+// Loads modules of lib/ into plain Node: compiled while that is up to date, otherwise from the sources, which takes a second longer.
+
+import { existsSync, readFileSync, statSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath, pathToFileURL } from "node:url"
+
+export const root = fileURLToPath(new URL("..", import.meta.url)).replace(/[/\\]$/, "")
+export const COMPILED = join(root, ".compiled")
+export const MANIFEST = join(COMPILED, "manifest.json")
+
+/** Changes whenever one of the files is written or removed. */
+export const stampOf = (files) =>
+  files.map((file) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs).join()
+
+/** Whether the present sources are compiled. A bundle has no sources of pages, and stays as it was built. */
+function isCompiled() {
+  if (!existsSync(MANIFEST)) return false
+  const { sources, stamp } = JSON.parse(readFileSync(MANIFEST, "utf8"))
+  return !existsSync(join(root, "app")) || stampOf(sources) === stamp
+}
+
+/**
+ * Returns the function that imports a module by its path without ending, e.g. "lib/cli/main". All modules of a process come from
+ * the same place, so that each exists once. `fromSources`: for whoever compiles anew, or loads files that are never compiled.
+ */
+export async function moduleLoader({ fromSources = false } = {}) {
+  process.env.HUIWU_ROOT ??= root
+  const compiled = !fromSources && isCompiled()
+  if (!compiled) (await import("tsx/esm/api")).register({ tsconfig: join(root, "tsconfig.json") })
+  return (module) => import(pathToFileURL(compiled ? join(COMPILED, `${module}.js`) : join(root, `${module}.ts`)).href)
+}
