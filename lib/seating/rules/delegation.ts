@@ -3,7 +3,7 @@ import { firstStrokes } from "@/lib/people/rules/name-order"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatGiven, SeatHold, SeatingCustoms, SeatReason } from "../schema"
 import type { FillingOrder } from "../schema/orders"
-import { type Exits, nearestExit } from "./exits"
+import { type Exits, exitFinder } from "./exits"
 import type { GridSeat } from "./grid"
 import { holdBeside } from "./hold"
 import { fillingSequence, middleOf } from "./orders/filling"
@@ -57,8 +57,9 @@ export function seatDelegation(
   }
   const placed = new Set([...heads, ...deputies])
   const rest = named.filter((person) => !placed.has(person))
+  const nearestExit = exitFinder(free, exits)
   for (const person of rest.filter((one) => one.nearExit || one.wheelchair)) {
-    const exit = nearestExit([...free], exits)
+    const exit = nearestExit()
     give(person, exit?.place, { code: "near_exit", door: exit?.door ?? "" })
   }
   const listed = rest.filter((person) => !(person.nearExit || person.wheelchair))

@@ -17,12 +17,16 @@ function wayOut(place: GridSeat, doors: Exits): { way: number; door: string } {
   return { way: best.way + (seat.aisle ? 0 : INSIDE), door: best.door }
 }
 
-/** The place with the easiest way out; of equals the first. Null when there is none. */
-export function nearestExit(places: readonly GridSeat[], doors: Exits): { place: GridSeat; door: string } | null {
-  let best: { place: GridSeat; way: number; door: string } | null = null
-  for (const place of places) {
-    const { way, door } = wayOut(place, doors)
-    if (!best || way < best.way) best = { place, way, door }
+type Exit = { readonly place: GridSeat; readonly door: string }
+
+/**
+ * Returns a function that finds the free place with the easiest way out; of equals the first, undefined when there is none.
+ * Places may be taken from `free` between its calls. They are ranked once, so that many people cost no more than one.
+ */
+export function exitFinder(free: ReadonlySet<GridSeat>, doors: Exits): () => Exit | undefined {
+  let ranked: Exit[] | undefined
+  return () => {
+    ranked ??= [...free].map((place) => ({ place, ...wayOut(place, doors) })).sort((a, b) => a.way - b.way)
+    return ranked.find(({ place }) => free.has(place))
   }
-  return best && { place: best.place, door: best.door }
 }

@@ -1,6 +1,6 @@
 import type { Category, Participant } from "@/lib/people/schema"
 import type { SeatGiven, SeatHold } from "../schema"
-import { type Exits, nearestExit } from "./exits"
+import { type Exits, exitFinder } from "./exits"
 import type { GridSeat } from "./grid"
 import { holdBeside } from "./hold"
 import { byRank } from "./stage-people"
@@ -71,8 +71,9 @@ export function seatZone(
     given.push({ seatId: place.seat.id, participationId: person.id, reason })
     holdBeside(person, place, free, holds)
   }
+  const nearestExit = exitFinder(free, doors)
   for (const person of needy) {
-    const exit = nearestExit([...free], doors)
+    const exit = nearestExit()
     give(person, exit?.place, { code: "near_exit", door: exit?.door ?? "" })
   }
   let at = 0
