@@ -11,6 +11,7 @@ export const ZONES: readonly string[] = [
 
 /** True when the machine knows a time zone of this name. */
 export function knownZone(zone: string): boolean {
+  if (ZONES.includes(zone)) return true
   try {
     return new Intl.DateTimeFormat("en", { timeZone: zone }).resolvedOptions().timeZone.length > 0
   } catch {

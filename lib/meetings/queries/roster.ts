@@ -6,10 +6,13 @@ export type MeetingRoster = { groups: { name: string; shortName: string }[]; par
 
 /** The people and groups that the words of a scope can name. Callers check permissions. */
 export async function rosterOf(eventId: string, tx: Tx = db()): Promise<MeetingRoster> {
-  const groups = await tx.group.findMany({
-    where: { eventId },
-    select: { name: true, shortName: true },
-    orderBy: [{ kind: "asc" }, { position: "asc" }],
-  })
-  return { groups, participants: await participantsOf(eventId, tx) }
+  const [groups, participants] = await Promise.all([
+    tx.group.findMany({
+      where: { eventId },
+      select: { name: true, shortName: true },
+      orderBy: [{ kind: "asc" }, { position: "asc" }],
+    }),
+    participantsOf(eventId, tx),
+  ])
+  return { groups, participants }
 }

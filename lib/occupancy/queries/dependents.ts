@@ -31,21 +31,21 @@ export async function dependentsOf(
   eventId: string,
   tx: Tx = db(),
 ): Promise<{ bound: BoundByMeeting; publishedVersion: number | null }> {
-  const mine = { eventId, meetingId: { not: null } }
-  const published = await publishedMeetings(eventId, tx)
-  const plans = await tx.seatingPlan.findMany({ where: { eventId }, select: { id: true, meetingId: true } })
+  const ofMeetings = { eventId, meetingId: { not: null } }
+  const [published, plans, tasks, notices, prints, confirmations] = await Promise.all([
+    publishedMeetings(eventId, tx),
+    tx.seatingPlan.findMany({ where: { eventId }, select: { id: true, meetingId: true } }),
+    openTasksOfMeetings(eventId, tx),
+    tx.notice.groupBy({ by: ["meetingId"], where: ofMeetings, _count: true }),
+    tx.printRecord.groupBy({ by: ["meetingId"], where: ofMeetings, _count: true }),
+    tx.roomConfirmation.findMany({ where: { meeting: { eventId }, status: { in: ["REQUESTED", "CONFIRMED"] } } }),
+  ])
   const seated = await tx.seatAssignment.groupBy({
     by: ["planId"],
     where: { planId: { in: plans.map(({ id }) => id) } },
     _count: true,
   })
   const seatsOf = new Map(seated.map(({ planId, _count }) => [planId, _count]))
-  const tasks = await openTasksOfMeetings(eventId, tx)
-  const notices = await tx.notice.groupBy({ by: ["meetingId"], where: mine, _count: true })
-  const prints = await tx.printRecord.groupBy({ by: ["meetingId"], where: mine, _count: true })
-  const confirmations = await tx.roomConfirmation.findMany({
-    where: { meeting: { eventId }, status: { in: ["REQUESTED", "CONFIRMED"] } },
-  })
 
   const bound: Record<string, Dependents> = {}
   const put = (meetingId: string | null, change: (one: Dependents) => Partial<Dependents>): void => {

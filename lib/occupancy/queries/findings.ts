@@ -38,8 +38,10 @@ export function judgedFindings(event: EventHead, tx?: Tx, read?: KnownPlan): Pro
 }
 
 async function judge(event: EventHead, tx: Tx, read?: KnownPlan): Promise<Judged> {
-  const plan = read ? await conflictPlan(read, tx) : await conflictPlanOf(event, tx)
-  const waivers = await waiversInForce(event.id, tx)
+  const [plan, waivers] = await Promise.all([
+    read ? conflictPlan(read, tx) : conflictPlanOf(event, tx),
+    waiversInForce(event.id, tx),
+  ])
   return {
     plan,
     findings: conflictsOf(plan).findings.map((finding) => ({ finding, waived: waivers.get(finding.key) ?? null })),

@@ -107,7 +107,5 @@ async function meetingsElsewhere(tx: Tx, { eventId, within, rooms, participants 
  * Everything outside the event that takes time of its rooms and people in this period. Contains titles only, no further
  * details.
  */
-export const outsideHolds = async (tx: Tx, asked: Asked): Promise<OutsideHold[]> => [
-  ...(await ledgerRows(tx, asked)),
-  ...(await meetingsElsewhere(tx, asked)),
-]
+export const outsideHolds = async (tx: Tx, asked: Asked): Promise<OutsideHold[]> =>
+  (await Promise.all([ledgerRows(tx, asked), meetingsElsewhere(tx, asked)])).flat()

@@ -41,14 +41,26 @@ export const conflictPlanOf = async (event: EventHead, tx: Tx = db()): Promise<C
 
 /** The same for a plan that has been read already. */
 export async function conflictPlan({ event, meetings, ...known }: KnownPlan, tx: Tx): Promise<ConflictPlan> {
-  const { participants } = await known.roster()
-  const rooms = await known.rooms()
-  const travel = await plainTravel(tx)
+  const [{ participants }, rooms, travel, office, confirmations, presence] = await Promise.all([
+    known.roster(),
+    known.rooms(),
+    plainTravel(tx),
+    officeSettingsOf(tx),
+    confirmationsOf(event.id, tx),
+    presenceOf(event.id, tx),
+  ])
   const outside = await outsideHolds(tx, { eventId: event.id, within: reachOf(event, meetings), rooms, participants })
-  const settings = conflictSettings(event.settings, await officeSettingsOf(tx))
-  const confirmations = await confirmationsOf(event.id, tx)
-  const said = plainPresence(await presenceOf(event.id, tx))
-  return { zone: event.zone, meetings, participants, rooms, travel, outside, said, settings, confirmations }
+  return {
+    zone: event.zone,
+    meetings,
+    participants,
+    rooms,
+    travel,
+    outside,
+    said: plainPresence(presence),
+    settings: conflictSettings(event.settings, office),
+    confirmations,
+  }
 }
 
 /**

@@ -133,18 +133,17 @@ export async function situationsIn(
   tx: Tx,
 ): Promise<SeatingSituation[]> {
   const chosen = meetings.filter((meeting) => (meetingId === null ? !meeting.cancelled : meeting.id === meetingId))
-  const rows = await tx.seatingPlan.findMany({
-    where: { eventId, meetingId: { in: chosen.map(({ id }) => id) } },
-    include: withHall,
-  })
+  const [rows, halls, presence] = await Promise.all([
+    tx.seatingPlan.findMany({ where: { eventId, meetingId: { in: chosen.map(({ id }) => id) } }, include: withHall }),
+    tx.hall.findMany({ where: { roomId: { in: chosen.flatMap((meeting) => meeting.roomId ?? []) } } }),
+    known ?? presenceOf(eventId, tx),
+  ])
   const taken = await storedSeats(
     tx,
     rows.flatMap(({ id, hallFromId }) => (hallFromId ? [id, hallFromId] : id)),
     reasonsOf,
   )
   const plans = new Map(rows.map((row) => [row.meetingId, row]))
-  const roomIds = chosen.flatMap((meeting) => meeting.roomId ?? [])
-  const halls = await tx.hall.findMany({ where: { roomId: { in: roomIds } } })
   const hallOfRoom = new Map(halls.map((hall) => [hall.roomId, hall]))
   const drawn = new Map<string, { description: HallDescription; geometry: HallGeometry }>()
   const drawnOnce = (hall: { id: string; description: unknown }) => {
@@ -155,7 +154,6 @@ export async function situationsIn(
     drawn.set(hall.id, made)
     return made
   }
-  const presence = known ?? (await presenceOf(eventId, tx))
   const roster = indexRoster(participants)
   return chosen.flatMap((meeting) => {
     const row = plans.get(meeting.id)

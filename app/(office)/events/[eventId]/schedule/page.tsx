@@ -73,10 +73,12 @@ export default async function SchedulePage({
     searchParams,
   ])
   if (!found) notFound()
-  const { bound, publishedVersion } = await dependentsOf(eventId)
-  const undoable = found.mayEdit ? await undoableFor(actor, { eventId, area: "meetings" }) : null
-  const labels = await kindLabels(locale as Locale)
-  const roomYes = await approvalsOf(actor, eventId, found.plan.rooms)
+  const [{ bound, publishedVersion }, undoable, labels, roomYes] = await Promise.all([
+    dependentsOf(eventId),
+    found.mayEdit ? undoableFor(actor, { eventId, area: "meetings" }) : null,
+    kindLabels(locale as Locale),
+    approvalsOf(actor, eventId, found.plan.rooms),
+  ])
   const days = daysOf(found.event, found.plan.meetings, locale as Locale)
   const today = dayOf(clock.now(), found.event.zone)
   const findings = mayReadFindings(actor) ? found.findings : []

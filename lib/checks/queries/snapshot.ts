@@ -1,0 +1,112 @@
+import { mandatesOf } from "@/lib/attendance/queries/roll"
+import type { PaperFacts } from "@/lib/documents/checks"
+import { stalePrints } from "@/lib/documents/queries/stale-prints"
+import { staleWhole } from "@/lib/documents/queries/stale-whole"
+import { dutyFactsOf } from "@/lib/duty/queries"
+import type { EventHead } from "@/lib/events/schema"
+import { troubleOf } from "@/lib/incidents/queries"
+import { allOf } from "@/lib/kernel/all-of"
+import { toMinutes } from "@/lib/kernel/interval"
+import { lettersOf } from "@/lib/letters/queries"
+import type { KnownPlan } from "@/lib/meetings/queries/known-plan"
+import { noticeFactsOf } from "@/lib/notices/queries/facts"
+import { judgedFindings } from "@/lib/occupancy/queries/findings"
+import type { ConflictPlan } from "@/lib/occupancy/schema"
+import { listFactsOf } from "@/lib/people/queries/list-facts"
+import { clock } from "@/lib/platform/clock"
+import { db, type Tx } from "@/lib/platform/db"
+import { runSheetsOf } from "@/lib/run-sheet/queries/sheets"
+import { seatingStates } from "@/lib/seating/queries/overview"
+import { rostrumAlarms } from "@/lib/seating/queries/release"
+import { type SeatingSituation, situationsIn } from "@/lib/seating/queries/situation"
+import { stageFactsOf } from "@/lib/seating/queries/stages"
+import { taskRecords } from "@/lib/tasks/queries/tasks"
+import type { TaskKind } from "@/lib/tasks/schema"
+import { unitFactsOf } from "@/lib/units/queries/units"
+import { checkedTextsOf } from "@/lib/wordings/queries"
+import type { EventSnapshot } from "../rules/registry"
+
+// Parts are read at once as far as possible; a transaction sends its queries in turn. `read`: the plan, if it has been read
+// already. Callers check permissions.
+
+const planOf = async (event: EventHead, tx?: Tx, read?: KnownPlan): Promise<ConflictPlan> =>
+  (await judgedFindings(event, tx, read)).plan
+
+async function keyTasksOf(eventId: string, tx: Tx): Promise<EventSnapshot["tasks"]> {
+  const tasks = await tx.task.findMany({ where: { eventId }, select: { meetingId: true, kind: true, ownerId: true } })
+  return tasks.map((task) => ({ ...task, kind: task.kind as TaskKind }))
+}
+
+async function seatingOf(event: EventHead, situations: readonly SeatingSituation[], tx: Tx) {
+  const [states, alarms] = await Promise.all([
+    seatingStates(event, tx, situations),
+    rostrumAlarms(event, situations, tx),
+  ])
+  return states.flatMap(({ meetingId, title, from, plan }) =>
+    plan ? [{ meetingId, title, from, findings: plan.findings, alarm: alarms.get(meetingId) ?? null }] : [],
+  )
+}
+
+async function paperFactsOf(eventId: string, tx: Tx): Promise<PaperFacts> {
+  const [cards, { schedule, slips }] = await Promise.all([
+    tx.printRecord.groupBy({ by: ["meetingId"], where: { eventId, kind: "name-cards" } }),
+    staleWhole(eventId, tx),
+  ])
+  return { withCards: cards.flatMap(({ meetingId }) => meetingId ?? []), schedule, slips: slips.size }
+}
+
+async function dayFactsOf(eventId: string, tx: Tx): Promise<EventSnapshot["day"]> {
+  const [mandates, registers] = await Promise.all([
+    mandatesOf(eventId, tx),
+    tx.register.findMany({ where: { eventId, endedAt: null }, select: { meetingId: true } }),
+  ])
+  return { mandates, open: registers.map(({ meetingId }) => meetingId) }
+}
+
+/** What the checks of the schedule and of the key tasks read. */
+export const scheduleSnapshot = (event: EventHead, tx: Tx, read?: KnownPlan) =>
+  allOf({ plan: planOf(event, tx, read), tasks: keyTasksOf(event.id, tx) })
+
+/** The same with the seats. */
+export async function draftSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) {
+  const schedule = await scheduleSnapshot(event, tx, read)
+  const situations = await situationsIn({ eventId: event.id, ...schedule.plan }, null, tx)
+  return { ...schedule, seating: await seatingOf(event, situations, tx) }
+}
+
+/** What all checks read. The parts in `kept` are taken as they are. */
+export function wholeSnapshot(
+  event: EventHead,
+  { tx, read, kept = {} }: { tx?: Tx; read?: KnownPlan; kept?: Partial<EventSnapshot> },
+): Promise<EventSnapshot> {
+  const client = tx ?? db()
+  const eventId = event.id
+  const now = clock.now()
+  const plan = Promise.resolve(kept.plan ?? planOf(event, tx, read))
+  const work = kept.work ?? taskRecords(eventId, client)
+  let situations: Promise<SeatingSituation[]> | undefined
+  const seated = () => {
+    situations ??= plan.then((known) => situationsIn({ eventId, ...known }, null, client))
+    return situations
+  }
+  return allOf({
+    event: kept.event ?? event,
+    now: toMinutes(now),
+    plan,
+    work,
+    tasks: work,
+    seating: kept.seating ?? seated().then((all) => seatingOf(event, all, client)),
+    stages: kept.stages ?? seated().then((all) => stageFactsOf(all, client)),
+    letters: kept.letters ?? plan.then(({ meetings }) => lettersOf(event, meetings, client)),
+    list: kept.list ?? plan.then(({ participants }) => listFactsOf(eventId, participants, client)),
+    prints: kept.prints ?? stalePrints(event, tx),
+    papers: kept.papers ?? paperFactsOf(eventId, client),
+    texts: kept.texts ?? checkedTextsOf(eventId, client),
+    notices: kept.notices ?? noticeFactsOf(eventId, client),
+    day: kept.day ?? dayFactsOf(eventId, client),
+    units: kept.units ?? unitFactsOf(event, now, client),
+    sheets: kept.sheets ?? runSheetsOf(eventId, client),
+    duty: kept.duty ?? dutyFactsOf(event, client),
+    trouble: kept.trouble ?? troubleOf(eventId, client),
+  })
+}
