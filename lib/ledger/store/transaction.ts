@@ -17,9 +17,9 @@ const underWay = new AsyncLocalStorage<{ tx: Tx; rooms: Set<string> }>()
  *
  * Locks are taken in one order: venues, events, rooms, then the rows of holds.
  *
- * When the database refuses an overlap or breaks a deadlock, the work is retried; it then sees the other hold and can
- * name it. If all tries fail, the refusal comes from `holder`, else from the database's error, else it is
- * `room_contended`.
+ * When the database refuses an overlap, the work is retried; it then sees the other hold and can name it. Deadlocks are
+ * retried by `inTransaction`. If all tries of either fail, the refusal comes from `holder`, else from the database's
+ * error, else it is `room_contended`.
  */
 export async function ledgerTransaction<T, R extends Refusal>(
   work: (tx: Tx) => Promise<Outcome<T, R>>,
@@ -32,8 +32,9 @@ export async function ledgerTransaction<T, R extends Refusal>(
     try {
       return await inTransaction((tx) => settledAfter(tx, work), { timeoutMs })
     } catch (error) {
-      if (!isExclusionViolation(error) && !isDeadlock(error)) throw error
       last = error
+      if (isDeadlock(error)) break
+      if (!isExclusionViolation(error)) throw error
     }
   }
   return { ok: false, refusal: (await holder?.()) ?? (await holderNamedBy(last)) ?? { code: "room_contended" } }

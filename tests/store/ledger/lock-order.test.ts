@@ -96,3 +96,14 @@ test("whichever transaction the database ends to break a deadlock is done again"
   expect(await Promise.all(crossing)).toEqual([accept(0), accept(1)])
   expect(await deadlocks()).toBeGreaterThan(before)
 })
+
+test("work on rooms that deadlocks every time is begun three times, and then refused", async () => {
+  expectConsole(/transaction.again.*deadlock/)
+  let tries = 0
+  const outcome = await ledgerTransaction(async (tx) => {
+    tries += 1
+    await tx.$executeRaw`DO $$ BEGIN RAISE 'deadlock detected' USING ERRCODE = '40P01'; END $$`
+    return accept(null)
+  })
+  expect({ tries, outcome }).toEqual({ tries: 3, outcome: { ok: false, refusal: { code: "room_contended" } } })
+})
