@@ -23,11 +23,17 @@ export const mayRunEvent = (actor: Actor, membership: Membership): boolean =>
     maySeeEvent(actor, membership) &&
     (actor.role === "ADMINISTRATOR" || actor.role === "ORGANISER"))
 
-/** A version is checked by a second person, never by its author: a checker, or another organiser or administrator. */
-export const mayCheckVersion = (actor: Actor, membership: Membership, authorId: string): boolean =>
+/** Everybody who has entered a part of a version. */
+export const authorsOf = (version: { authorId: string; coAuthorIds: readonly string[] }): string[] => [
+  version.authorId,
+  ...version.coAuthorIds,
+]
+
+/** A version is checked by a second person, never by one of its authors: a checker, or another organiser or administrator. */
+export const mayCheckVersion = (actor: Actor, membership: Membership, authorIds: readonly string[]): boolean =>
   actor.kind === "user" &&
   maySeeEvent(actor, membership) &&
-  actor.id !== authorId &&
+  !authorIds.includes(actor.id) &&
   (actor.role === "CHECKER" || actor.role === "ORGANISER" || actor.role === "ADMINISTRATOR")
 
 /**

@@ -16,6 +16,21 @@ function separatorOf(locale: Locale): string {
 /** Formats a list for readers: "甲、乙、丙" / "A, B, C". */
 export const listed = (things: readonly (string | number)[], locale: Locale): string => things.join(separatorOf(locale))
 
+/** A language that lists with "、" writes its other marks in full width too. */
+const markOf = (locale: Locale, wide: string, narrow: string): string => (separatorOf(locale) === "、" ? wide : narrow)
+
+type Parts = readonly (string | null | undefined)[]
+const written = (parts: Parts): Parts => parts.filter(Boolean)
+
+/** Joins parts that may hold commas themselves: "甲；乙" / "A; B". Empty parts are left out. */
+export const clauses = (parts: Parts, locale: Locale): string => written(parts).join(markOf(locale, "；", "; "))
+
+/** Joins the parts of one sentence: "甲，乙" / "A, B". Empty parts are left out. */
+export const phrases = (parts: Parts, locale: Locale): string => written(parts).join(markOf(locale, "，", ", "))
+
+/** What stands between a label and its value: "：" / ": ". */
+export const colonOf = (locale: Locale): string => markOf(locale, "：", ": ")
+
 /** Joins a list with "、" in every language. For data: importers and the office's own files use this form. */
 export const enumerated = (things: readonly (string | number)[]): string => things.join("、")
 

@@ -8,4 +8,4 @@ export const maySubmitRelease = (actor: Actor, membership: Membership): boolean 
 
 /** 核对, 批准, 退回: a checker, or another organiser or administrator. Never the author. */
 export const mayDecideRelease = (actor: Actor, membership: Membership, authorId: string): boolean =>
-  mayCheckVersion(actor, membership, authorId)
+  mayCheckVersion(actor, membership, [authorId])

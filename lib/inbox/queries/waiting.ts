@@ -1,5 +1,5 @@
 import { pendingCount } from "@/lib/bookings/queries/approvals"
-import { mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -52,7 +52,7 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
     },
     orderBy: { proposedAt: "asc" },
   })
-  return rows.flatMap(({ status, urgent, authorId, event, checkerName, checkedAt, ...row }): WaitingItem[] => {
+  return rows.flatMap(({ status, urgent, event, checkerName, checkedAt, ...row }): WaitingItem[] => {
     const about = { by: row.authorName, at: row.proposedAt, eventId: event.id, event: event.shortTitle }
     const membership = event.members[0] ?? null
     const runs = mayRunEvent(actor, membership)
@@ -62,9 +62,8 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
         ? [{ ...about, code: "change_to_correct", by: checkerName ?? "", at: checkedAt }]
         : []
     if (status === "CHECKED") return runs ? [{ code: "version_to_publish", ...about }] : []
-    if (row.coAuthorIds.includes(actor.id)) return []
     const code = urgent ? "change_to_check" : "version_to_check"
-    return mayCheckVersion(actor, membership, authorId) ? [{ code, ...about }] : []
+    return mayCheckVersion(actor, membership, authorsOf(row)) ? [{ code, ...about }] : []
   })
 }
 

@@ -10,6 +10,7 @@ export type VersionHead = {
   draftRevision: number
   note: string
   authorId: string
+  coAuthorIds: string[]
   authorName: string
   proposedAt: Date
   checkerName: string | null
@@ -29,6 +30,7 @@ const HEAD = {
   draftRevision: true,
   note: true,
   authorId: true,
+  coAuthorIds: true,
   authorName: true,
   proposedAt: true,
   checkerName: true,

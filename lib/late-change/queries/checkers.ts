@@ -9,7 +9,7 @@ export async function checkersOf(eventId: string, authorIds: readonly string[]):
     orderBy: { loginName: "asc" },
   })
   const able = users.filter(({ id, displayName: name, role, memberships }) =>
-    authorIds.every((authorId) => mayCheckVersion({ kind: "user", id, name, role }, memberships[0] ?? null, authorId)),
+    mayCheckVersion({ kind: "user", id, name, role }, memberships[0] ?? null, authorIds),
   )
   const checkers = able.filter(({ role }) => role === "CHECKER")
   return (checkers.length > 0 ? checkers : able).map(({ displayName }) => displayName)

@@ -1,4 +1,4 @@
-import { mayRunEvent } from "@/lib/events/policy"
+import { authorsOf, mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
@@ -68,7 +68,7 @@ export async function changeDesk(
     ask && workOut(event, ask, now, compared),
   ])
   const open = versions.find(({ status }) => status !== "PUBLISHED")
-  const authorIds = [actorId(actor), ...(open?.urgent ? [open.authorId, ...open.coAuthorIds] : [])]
+  const authorIds = [actorId(actor), ...(open?.urgent ? authorsOf(open) : [])]
   return {
     event,
     groups,

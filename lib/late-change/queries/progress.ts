@@ -1,3 +1,4 @@
+import { authorsOf } from "@/lib/events/policy"
 import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { REACH } from "@/lib/notices/queries/receipts"
 import type { Reach } from "@/lib/notices/rules/reach"
@@ -40,7 +41,7 @@ async function versionLines(eventId: string, version: ChangeHead["version"], sin
           key: "check",
           step: "toCheck",
           done: false,
-          checkers: await checkersOf(eventId, [version.authorId, ...version.coAuthorIds]),
+          checkers: await checkersOf(eventId, authorsOf(version)),
         }
       : reason
         ? { key: "check", step: number === null ? "returned" : "wrong", done: false, reason, by }

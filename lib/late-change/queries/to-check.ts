@@ -1,4 +1,4 @@
-import { mayCheckVersion } from "@/lib/events/policy"
+import { authorsOf, mayCheckVersion } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
@@ -46,9 +46,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
     },
     orderBy: { proposedAt: "desc" },
   })
-  const version = versions.find(({ authorId, coAuthorIds }) =>
-    [authorId, ...coAuthorIds].every((id) => mayCheckVersion(actor, access.membership, id)),
-  )
+  const version = versions.find((row) => mayCheckVersion(actor, access.membership, authorsOf(row)))
   if (!version) return null
   const rows = await db().lateChange.findMany({
     where: { id: { in: version.lateChangeIds } },

@@ -1,4 +1,5 @@
 import { draftFindings, type JudgedFinding, scheduleFindings } from "@/lib/checks/queries/stream"
+import { authorsOf } from "@/lib/events/policy"
 import type { EventAccess } from "@/lib/events/queries/access"
 import { eventFor } from "@/lib/events/queries/access"
 import { type DraftRefusal, openDraft } from "@/lib/events/store/draft"
@@ -101,7 +102,7 @@ export async function proposeChanges(
   const carried = waiting?.urgent ? waiting : null
   const authors = new Set([
     ...changes.flatMap(({ byId, undoneAt }) => (undoneAt ? [] : byId)),
-    ...(carried ? [carried.authorId, ...carried.coAuthorIds] : []),
+    ...(carried ? authorsOf(carried) : []),
   ])
   const wasWhole = (carried ?? published).draftRevision === before.event.draftRevision
   const proposal = {

@@ -15,6 +15,7 @@ import { storable } from "@/lib/kernel/storable"
 import { dayOf, instantOfField } from "@/lib/kernel/zoned"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/notices/policy"
+import { noticeRound } from "@/lib/notices/rules/mail-key"
 import { audience } from "@/lib/notices/schema"
 import type { SentNotice } from "@/lib/notices/store/create"
 import { writeNotice } from "@/lib/notices/store/send"
@@ -135,7 +136,7 @@ export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAs
  */
 export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const open = await openLetter(tx, actor, ask, (one, membership) => mayCheckVersion(one, membership, ""))
+    const open = await openLetter(tx, actor, ask, (one, membership) => mayCheckVersion(one, membership, []))
     if (!open.ok) return open
     const { letter, ground } = open.value
     if (letter.signed) return refuse({ code: "changed_meanwhile" })
@@ -201,7 +202,7 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Dat
     tx,
     event,
     {
-      key: `notice:${sent.value.noticeId}`,
+      key: noticeRound(sent.value.noticeId),
       to,
       among: participationIds.length,
       words: () => ({ title, body, lines: [], short: { kind: "notice", gist } }),

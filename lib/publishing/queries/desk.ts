@@ -1,5 +1,5 @@
 import { findingStream, type JudgedFinding } from "@/lib/checks/queries/stream"
-import { mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import { mayReadVersions } from "@/lib/itineraries/policy"
@@ -58,7 +58,7 @@ export async function publishDesk(actor: Actor, eventId: string): Promise<Publis
   return {
     event,
     mayRun: mayRunEvent(actor, membership),
-    mayCheck: open !== null && mayCheckVersion(actor, membership, open.authorId),
+    mayCheck: open !== null && mayCheckVersion(actor, membership, authorsOf(open)),
     readiness: readinessOf((await findingStream(event)).findings),
     open,
     published,

@@ -1,5 +1,5 @@
 import { writeAudit } from "@/lib/audit/store"
-import { mayCheckVersion } from "@/lib/events/policy"
+import { authorsOf, mayCheckVersion } from "@/lib/events/policy"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
@@ -26,7 +26,7 @@ export const checkAfterwards = (
     if (!locked.ok) return locked
     const { event, membership, version } = locked.value
     if (isAuthorOf(actor, version)) return refuse({ code: "own_proposal" })
-    if (!mayCheckVersion(actor, membership, version.authorId)) return refuse({ code: "not_allowed" })
+    if (!mayCheckVersion(actor, membership, authorsOf(version))) return refuse({ code: "not_allowed" })
     if (version.status !== "PUBLISHED" || !version.urgent) return refuse({ code: "not_urgent" })
     if (version.checkedAt) return refuse({ code: "already_checked" })
     const checked = { checkerId: actorId(actor), checkerName: actor.name, checkedAt: now }

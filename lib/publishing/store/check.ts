@@ -1,5 +1,5 @@
 import { writeAudit } from "@/lib/audit/store"
-import { mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
 import { decideStep, type FlowRefusal } from "@/lib/itineraries/rules/flow"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -30,11 +30,11 @@ export async function checkLocked(
   if (!locked.ok) return locked
   const { event, membership, version } = locked.value
   // Its author is told why not; to others without the right, the state of the proposal is not revealed.
-  const own = version.authorId === actorId(actor)
-  if (!own && !mayCheckVersion(actor, membership, version.authorId)) return refuse({ code: "not_allowed" })
+  const own = isAuthorOf(actor, version)
+  if (!own && !mayCheckVersion(actor, membership, authorsOf(version))) return refuse({ code: "not_allowed" })
   const step = decideStep(version, "check", actorId(actor))
   if (!step.ok) return step
-  if (isAuthorOf(actor, version)) return refuse({ code: "own_proposal" })
+  if (own) return refuse({ code: "own_proposal" })
   const data = { status: "CHECKED" as const, checkerId: actorId(actor), checkerName: actor.name, checkedAt: now }
   await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
   const subject = { kind: "version", id: versionId, title: event.title }
@@ -59,10 +59,11 @@ export const returnVersion = (
     if (!locked.ok) return locked
     const { event, membership, version } = locked.value
     // Its author is told why not; to others without the right, the state of the proposal is not revealed.
-    const own = version.authorId === actorId(actor)
-    if (!own && !mayCheckVersion(actor, membership, version.authorId)) return refuse({ code: "not_allowed" })
+    const own = isAuthorOf(actor, version)
+    if (!own && !mayCheckVersion(actor, membership, authorsOf(version))) return refuse({ code: "not_allowed" })
     const step = decideStep(version, "return", actorId(actor))
     if (!step.ok) return step
+    if (own) return refuse({ code: "own_proposal" })
     const data = {
       status: "RETURNED" as const,
       returnReason: reason,

@@ -1,4 +1,4 @@
-import { mayRunEvent } from "@/lib/events/policy"
+import { authorsOf, mayRunEvent } from "@/lib/events/policy"
 import type { EventAccess } from "@/lib/events/queries/access"
 import { lockEvent } from "@/lib/events/store/lock"
 import type { VersionStatus } from "@/lib/itineraries/rules/flow"
@@ -66,5 +66,4 @@ export async function lockVersion(
 }
 
 /** Whether the actor has entered a part of this version, so that somebody else has to check it. */
-export const isAuthorOf = (actor: Actor, { authorId, coAuthorIds }: VersionRow): boolean =>
-  [authorId, ...coAuthorIds].includes(actorId(actor))
+export const isAuthorOf = (actor: Actor, version: VersionRow): boolean => authorsOf(version).includes(actorId(actor))

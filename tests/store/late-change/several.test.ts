@@ -5,6 +5,8 @@ import { changesOf } from "@/lib/late-change/queries/desk"
 import { changeToCheck } from "@/lib/late-change/queries/to-check"
 import { undoChange } from "@/lib/late-change/store/undo"
 import { db } from "@/lib/platform/db"
+import { publishDesk } from "@/lib/publishing/queries/desk"
+import { returnVersion } from "@/lib/publishing/store/check"
 import { confirmUrgent } from "@/lib/publishing/store/publish"
 import { freshDatabase } from "../../support/database"
 import { makeUser } from "../../support/users"
@@ -64,7 +66,10 @@ describe("a second change while the first waits to be checked", () => {
     const { versionId } = accepted(await late.confirm(leave("李龚", session.debate), {}, other))
     expect(await changeToCheck(session.organiser, session.eventId)).toBeNull()
     expect((await waitingFor(session.organiser, NOW)).map(({ code }) => code)).not.toContain("change_to_check")
+    expect((await publishDesk(session.organiser, session.eventId))?.mayCheck).toBe(false)
+    expect((await publishDesk(session.checker, session.eventId))?.mayCheck).toBe(true)
     expect(codeOf(await confirmUrgent(session.organiser, versionId ?? "", later(6)))).toBe("own_proposal")
+    expect(codeOf(await returnVersion(session.organiser, versionId ?? "", "有误", later(6)))).toBe("own_proposal")
   })
 })
 

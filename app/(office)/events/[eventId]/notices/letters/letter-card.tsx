@@ -11,7 +11,7 @@ import { mayCheckVersion } from "@/lib/events/policy"
 import type { Membership } from "@/lib/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { listed } from "@/lib/kernel/listed"
+import { colonOf, listed } from "@/lib/kernel/listed"
 import { dayLabel, momentLabel } from "@/lib/kernel/zoned"
 import type { StoredLetter } from "@/lib/letters/queries"
 import type { LetterGround } from "@/lib/letters/rules/draft"
@@ -58,7 +58,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
   const { id: letterId, revision, signed, signedAt, sentAt, dueAt } = letter
   const fixed = { eventId, letterId, revision }
   const edits = sentAt === null && maySendNotices(actor, membership)
-  const signs = !signed && letter.authorIds.every((id) => mayCheckVersion(actor, membership, id))
+  const signs = !signed && mayCheckVersion(actor, membership, letter.authorIds)
   const stale = sentAt === null ? staleParts(letter, ground) : []
   const count = letterRecipients(letter, ground).length
   const files = `/api/events/${eventId}/documents/letter?letterId=${letterId}&file=`
@@ -158,7 +158,9 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
         <details open={open}>
           <summary className="py-1 text-blue">{t("text")}</summary>
           <p lang="zh-CN" className="m-0 max-w-3xl whitespace-pre-wrap break-words font-serif text-[17px]">
-            {[`${letter.addressees}：`, ...letterBody(letter, zone).map(({ text }) => text)].join("\n\u3000\u3000")}
+            {[letter.addressees + colonOf("zh-CN"), ...letterBody(letter, zone).map(({ text }) => text)].join(
+              "\n\u3000\u3000",
+            )}
           </p>
         </details>
       </div>
