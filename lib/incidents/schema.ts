@@ -72,7 +72,6 @@ export const saveContingencyAsk = contingencyFields.extend({
   steps: z
     .string()
     .max(4000)
-    .refine((text) => !text.includes("\0"))
     .transform((text) => text.split("\n").flatMap((line) => line.trim() || []))
     .pipe(contingencyFields.shape.steps),
   remove: z.boolean().default(false),

@@ -1,0 +1,13 @@
+import { expect, it } from "vitest"
+import { z } from "zod"
+import { readInput } from "@/lib/platform/input"
+
+const lines = z.string().transform((text) => text.split("\n"))
+const ask = z.object({ steps: lines, rows: z.array(z.object({ name: z.string(), notes: lines })) })
+
+it.each([
+  [{ steps: "a\nb\0\nc\0", rows: [] }, ["steps"]],
+  [{ steps: "a", rows: [{ name: "\0", notes: "\ud800" }] }, ["rows.0.name", "rows.0.notes"]],
+])("a text that cannot be stored is named by the field it was typed into %#", (input, fields) => {
+  expect(readInput(ask, input)).toEqual({ ok: false, refusal: { code: "bad_input", fields } })
+})
