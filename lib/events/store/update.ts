@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type DaysRefusal, decideDays } from "../rules/days"
 import { mealWords } from "../rules/meal-words"
@@ -41,9 +42,13 @@ export async function updateEvent(
   })
 }
 
+const PARTS = ["attendance", "absences", "limits", "notices"] as const
+/** The settings that have pages of their own. */
+const SET_ELSEWHERE = [...PARTS, "strokeOverrides", "sortAs", "severities", "termChanges", "meals"] as const
+
 /**
  * Changes the settings of an event (even numbers on the rostrum, stroke order, …). They affect seating and printing, so
- * this is a change of the draft. Strokes, spellings, severities and attendance have their own pages and stay as they are.
+ * this is a change of the draft. Those with pages of their own stay as they are.
  */
 export function updateSettings(
   actor: Actor,
@@ -54,19 +59,7 @@ export function updateSettings(
     const draft = await openDraft(tx, actor, eventId, "run")
     if (!draft.ok) return draft
     const { title, settings: before } = draft.value.event
-    const { strokeOverrides, sortAs, severities, termChanges, meals, attendance, absences, limits, notices } = before
-    const after = {
-      ...settings,
-      strokeOverrides,
-      sortAs,
-      severities,
-      termChanges,
-      meals,
-      attendance,
-      absences,
-      limits,
-      notices,
-    }
+    const after = { ...settings, ...pick(before, SET_ELSEWHERE) }
     await tx.event.update({ where: { id: eventId }, data: { settings: after } })
     const subject = { kind: "event", id: eventId, title }
     await writeAudit(tx, actor, { eventId, action: "event.settings", subject, before, after })
@@ -102,7 +95,7 @@ export function updateRules(
 }
 
 /** Replaces a group of settings that has a page of its own, in the caller's transaction. Callers have locked the event. */
-export async function writeSettingsPart<Part extends "attendance" | "absences" | "limits" | "notices">(
+export async function writeSettingsPart<Part extends (typeof PARTS)[number]>(
   tx: Tx,
   actor: Actor,
   { id, title, settings }: EventHead,
