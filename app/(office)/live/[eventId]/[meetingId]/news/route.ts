@@ -25,9 +25,11 @@ export const POST = route(
   async (request: Request, { params }: Context) => {
     const actor = await currentActor()
     if (!actor) return new Response(null, { status: 401 })
-    if (!(await liveNews(actor, await params))) return jsonAnswer({ code: "no_such_meeting" }, 404)
     const ask = readInput(pressesAsk, await request.json().catch(() => null))
-    if (!ask.ok) return jsonAnswer(ask.refusal, 400)
+    if (!ask.ok) {
+      const known = await liveNews(actor, await params)
+      return known ? jsonAnswer(ask.refusal, 400) : jsonAnswer({ code: "no_such_meeting" }, 404)
+    }
     const pressed = await pressSteps(actor, await params, ask.value.presses, clock.now())
     if (!pressed.ok) return jsonAnswer(pressed.refusal, pressed.refusal.code === "no_such_meeting" ? 404 : 403)
     const news = await liveNews(actor, await params, new URL(request.url).searchParams)
