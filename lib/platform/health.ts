@@ -1,6 +1,7 @@
 import { readFileSync, statfsSync } from "node:fs"
 import path from "node:path"
 import { Pool } from "pg"
+import type { SendingChannel } from "@/lib/kernel/channels"
 import { log, reasonOf } from "./log"
 import { mailIsSetUp } from "./mail"
 import { productRoot } from "./root"
@@ -9,8 +10,8 @@ import { appliedMigrations } from "./schema-version"
 const MB = 2 ** 20
 /** Below this much free disk (MB) somebody has to act before nothing can be saved. */
 const SCARCE = 1024
-/** Minutes after which a mail that waits means that none leave. */
-const LATE_MAIL = 60
+/** Minutes after which a message that waits means that none leave. */
+const LATE_MESSAGE = 60
 /** Hours after which a nightly back-up is missing. */
 export const LATE_BACKUP = 50
 /** Seconds by which the clocks of this computer and of the database may differ. */
@@ -18,10 +19,14 @@ const APART = 60
 /** An answer is shared by all who ask within this time (milliseconds): asking costs a write. */
 const FRESH = 1000
 
+/** A channel that fails, and for how many minutes it has kept messages waiting. */
+type Stalled = { readonly channel: SendingChannel; readonly minutes: number }
+
 /** What does not work as it should, while people can go on working. */
 export type Trouble =
   | { readonly kind: "disk"; readonly mb: number }
   | { readonly kind: "mail"; readonly minutes: number }
+  | ({ readonly kind: "channel" } & Stalled)
   | { readonly kind: "backup_failed" }
   | { readonly kind: "backup_late"; readonly hours: number }
   | { readonly kind: "clock"; readonly seconds: number }
@@ -41,6 +46,8 @@ export type Figures = {
   readonly mailsWaiting: number
   /** Age of the oldest one that no mail server has judged yet, in minutes. */
   readonly mailMinutes: number
+  /** Age alone says nothing of the other channels: their messages also wait for quiet hours and quotas. */
+  readonly stalled: readonly Stalled[]
   /** Hours since the last automatic back-up; null when there was none. */
   readonly backupHours: number | null
   readonly backupError: string | null
@@ -87,6 +94,11 @@ async function figures(): Promise<Figures> {
   const { rows } = await connections().query<Omit<Figures, "diskMb" | "clockSeconds"> & { now: number }>(`
     SELECT mail.waiting AS "mailsWaiting", coalesce(mail.minutes, 0) AS "mailMinutes", last.error AS "backupError",
       (SELECT extract(epoch FROM now() - max("finishedAt"))::float / 3600 FROM "BackupRun" WHERE error IS NULL) AS "backupHours",
+      (SELECT coalesce(json_agg(down ORDER BY channel), '[]') FROM (
+        SELECT channel, extract(epoch FROM now() - greatest("downSince", min("createdAt")))::float / 60 AS minutes
+        FROM "OutboxMessage" JOIN "Channel" ON "Channel".kind = channel
+        WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused AND "downSince" IS NOT NULL AND sealed <> ''
+        GROUP BY channel, "downSince") down) AS stalled,
       extract(epoch FROM clock_timestamp())::float AS now
     FROM (
       SELECT count(*)::int AS waiting,
@@ -101,10 +113,14 @@ async function figures(): Promise<Figures> {
 
 /** What an administrator has to look after. */
 export function troublesIn(found: Figures): Trouble[] {
-  const { diskMb, mailMinutes, backupError, backupHours, clockSeconds } = found
+  const { diskMb, mailMinutes, stalled, backupError, backupHours, clockSeconds } = found
   const troubles: Trouble[] = []
   if (diskMb !== null && diskMb < SCARCE) troubles.push({ kind: "disk", mb: diskMb })
-  if (mailIsSetUp() && mailMinutes > LATE_MAIL) troubles.push({ kind: "mail", minutes: Math.round(mailMinutes) })
+  const mailIsLate = mailIsSetUp() && mailMinutes > LATE_MESSAGE
+  if (mailIsLate) troubles.push({ kind: "mail", minutes: Math.round(mailMinutes) })
+  for (const { channel, minutes } of stalled)
+    if (minutes > LATE_MESSAGE && !(channel === "mail" && mailIsLate))
+      troubles.push({ kind: "channel", channel, minutes: Math.round(minutes) })
   if (backupError !== null) troubles.push({ kind: "backup_failed" })
   else if (backupHours !== null && backupHours > LATE_BACKUP)
     troubles.push({ kind: "backup_late", hours: Math.round(backupHours) })

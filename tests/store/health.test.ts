@@ -10,6 +10,7 @@ const well: Figures = {
   diskMb: 50_000,
   mailsWaiting: 0,
   mailMinutes: 0,
+  stalled: [],
   backupHours: 20,
   backupError: null,
   clockSeconds: 0.2,
@@ -27,6 +28,12 @@ it.each([
   ["no data directory here, no back-up yet", { diskMb: null, backupHours: null }, []],
   ["little disk", { diskMb: 900 }, [{ kind: "disk", mb: 900 }]],
   ["mails that nobody takes", { mailMinutes: 61.4 }, [{ kind: "mail", minutes: 61 }]],
+  ["a channel that has just failed", { stalled: [{ channel: "sms" as const, minutes: 5 }] }, []],
+  [
+    "mails that nobody takes, once",
+    { mailMinutes: 70, stalled: [{ channel: "mail" as const, minutes: 70 }] },
+    [{ kind: "mail", minutes: 70 }],
+  ],
   ["a failed back-up", { backupError: "ENOSPC", backupHours: 90 }, [{ kind: "backup_failed" }]],
   ["missing back-ups", { backupHours: 51 }, [{ kind: "backup_late", hours: 51 }]],
   ["a clock set back", { clockSeconds: -3600 }, [{ kind: "clock", seconds: 3600 }]],
@@ -42,19 +49,27 @@ it("works while the database takes changes; what only reads is down", async () =
   await client.connect()
   await client.query(
     `INSERT INTO "BackupRun" (id, "startedAt", "finishedAt", host, file) VALUES ('b', now(), now() - interval '90 minutes', 'h', 'f');
-     INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "createdAt") VALUES ('m', 'k', 'k', '{}', now() - interval '2 hours')`,
+     INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "createdAt") VALUES ('m', 'k', 'k', '{}', now() - interval '2 hours');
+     INSERT INTO "Channel" (kind, sealed, "downSince") VALUES
+       ('sms', 's', now() - interval '3 hours'), ('feishu', 's', now() - interval '3 hours'), ('wecom', 's', NULL);
+     INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, "createdAt") VALUES
+       ('s', 'k', 's', '{}', 'sms', now() - interval '90 minutes'), ('w', 'k', 'w', '{}', 'wecom', now() - interval '8 hours')`,
   )
   countAnswers()
   const state = await health(0)
   expect(state).toMatchObject({
     status: "ok",
     schema: knownMigrations().at(-1),
-    troubles: [{ kind: "mail", minutes: 120 }],
+    // Nothing waits for Feishu, and WeCom works: its message waits for the end of quiet hours.
+    troubles: [
+      { kind: "mail", minutes: 120 },
+      { kind: "channel", channel: "sms", minutes: 90 },
+    ],
   })
   expect(state.figures?.backupHours).toBeCloseTo(1.5, 1)
   const text = await metricsText()
   expect(text).toMatch(/^huiwu_up 1$/m)
-  expect(text).toMatch(/^huiwu_outbox_messages_waiting 1$/m)
+  expect(text).toMatch(/^huiwu_outbox_messages_waiting 3$/m)
   expect(text).toMatch(/\n# EOF\n$/)
   await client.query(`ALTER DATABASE "${new URL(url).pathname.slice(1)}" SET default_transaction_read_only = on`)
   await client.query(
