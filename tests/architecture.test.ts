@@ -129,6 +129,20 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "components/a/b.tsx": 'const text = locale === "en" ? "A" : "甲"' },
       { "components/a/b.tsx": 'const text = t("a")' },
     ],
+    ...[
+      ['parts.join("；")', "clauses(parts, locale)"],
+      ['parts.join("，")', "text.split(/[；，]/)"],
+      ["<b>{field}：</b>", "<b>{field + colonOf(locale)}</b>"],
+      ["<b>{room.venue.name}·{room.name}</b>", "<b>{user.name} · {user.unit}</b>"],
+      ['[venue, room].join("·")', 'givenNames.join("·")'],
+      ["/全体会议|全会/.test(title)", "isPlenary(meeting)"],
+      ["sql`'notice:' || id`", "noticeRound(id)"],
+      ["[authorId, ...row.coAuthorIds]", "authorsOf(row)"],
+    ].map(([copy = "", call = ""]): [string, Files, Files] => [
+      "what has one home is not written twice",
+      { "components/a/b.tsx": copy },
+      { "components/a/b.tsx": call },
+    ]),
     [
       "no file is longer than 300 lines",
       { "lib/people/store.ts": "\n".repeat(301) },

@@ -1,6 +1,6 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
@@ -10,6 +10,7 @@ import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import type { WaitingMeeting } from "@/lib/bookings/queries/approvals"
 import type { BookingDto, RoomEntry } from "@/lib/bookings/schema"
+import { clauses } from "@/lib/kernel/listed"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { Act } from "./types"
 import { useRoomWords } from "./use-room-words"
@@ -174,6 +175,7 @@ function Card({
   onAnswer: (approve: boolean, note: string, whole?: boolean) => void
 }) {
   const t = useTranslations("bookings")
+  const locale = useLocale()
   const { dayWords, span, titleOf } = useRoomWords(zone)
   const [note, setNote] = useState("")
   return (
@@ -189,7 +191,10 @@ function Card({
         <p className="m-0 mt-1 text-[14px] text-seal">
           ●{" "}
           {t("approvals.hits", {
-            titles: hits.map((hit) => `${titleOf(hit)} ${span(hit.from, hit.to)}`).join("；"),
+            titles: clauses(
+              hits.map((hit) => `${titleOf(hit)} ${span(hit.from, hit.to)}`),
+              locale,
+            ),
           })}
         </p>
       ) : (

@@ -1,11 +1,12 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import type { BookingDto, RoomEntry } from "@/lib/bookings/schema"
+import { colonOf } from "@/lib/kernel/listed"
 import type { Zone } from "@/lib/kernel/zoned"
 import { BookingState } from "./booking-state"
 import { CancelButton } from "./cancel-button"
@@ -39,6 +40,7 @@ export function BookingFacts({
   const t = useTranslations("bookings")
   const repeatWords = useRepeatWords()
   const list = useList()
+  const locale = useLocale()
   const { dayWords, dayAt, span } = useRoomWords(zone)
   const begun = booking.from <= now
   const names = (required: boolean) =>
@@ -55,7 +57,7 @@ export function BookingFacts({
     [t("facts.contact"), booking.bookedByName],
     [
       t("facts.decided"),
-      booking.decidedByName ? [booking.decidedByName, booking.decisionNote].filter(Boolean).join("：") : "",
+      booking.decidedByName ? [booking.decidedByName, booking.decisionNote].filter(Boolean).join(colonOf(locale)) : "",
     ],
     [t("facts.note"), booking.note],
   ]

@@ -1,7 +1,8 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import type { ImportPreview, PreviewRow } from "@/lib/kernel/import"
+import { clauses } from "@/lib/kernel/listed"
 import { useProblemWords } from "./problem-words"
 import { saveTable } from "./save-table"
 import type { WizardField } from "./types"
@@ -11,6 +12,7 @@ const isLeftOut = ({ status }: PreviewRow): boolean => status === "error" || sta
 /** Saves the rows that would not be imported as a spreadsheet, each with its reason. False when that failed. */
 export function useLeftOut() {
   const t = useTranslations("import")
+  const locale = useLocale()
   const words = useProblemWords()
   return (
     preview: ImportPreview,
@@ -18,12 +20,14 @@ export function useLeftOut() {
     labelOf: (field: string) => string,
   ): Promise<boolean> => {
     const reason = (row: PreviewRow): string =>
-      row.problems
-        .filter(({ severity }) => severity === "error" || row.status === "skipped")
-        .map((problem) =>
-          problem.field ? t("labelled", { field: labelOf(problem.field), text: words(problem) }) : words(problem),
-        )
-        .join("；")
+      clauses(
+        row.problems
+          .filter(({ severity }) => severity === "error" || row.status === "skipped")
+          .map((problem) =>
+            problem.field ? t("labelled", { field: labelOf(problem.field), text: words(problem) }) : words(problem),
+          ),
+        locale,
+      )
     return saveTable(t("errorFile"), {
       name: t("errorFile"),
       columns: [

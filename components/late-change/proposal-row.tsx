@@ -1,9 +1,10 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { useList } from "@/components/ui/use-list"
+import { clauses, phrases } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import type { ChangeProposal, LineHead, ParityChange } from "@/lib/seating/schema/change"
 import type { Seat } from "@/lib/venues/schema"
@@ -28,6 +29,7 @@ export function ProposalRow({
   onUse: () => void
 }) {
   const t = useTranslations("lateChange")
+  const locale = useLocale()
   const list = useList()
   const [open, setOpen] = useState(false)
   const { method, counts, cards, errors, warnings, gaps, unseated } = proposal
@@ -47,7 +49,7 @@ export function ProposalRow({
         </Button>
       </div>
       <div className="text-[14px] text-ink-2 leading-6 sm:pl-[76px]">
-        {sentences.length > 0 ? <p className="m-0">{sentences.join("；")}</p> : null}
+        {sentences.length > 0 ? <p className="m-0">{clauses(sentences, locale)}</p> : null}
         <p className="m-0">
           {errors > 0 ? <span className="mr-2 text-seal">● {t("errors", { count: errors })}</span> : null}
           {warnings > 0 ? <span className="mr-2 text-amber">▲ {t("warnings", { count: warnings })}</span> : null}
@@ -78,6 +80,7 @@ export function ProposalRow({
 function useSentences({ method, areas, parity }: ChangeProposal, name: (id: string) => string): string[] {
   const t = useTranslations("lateChange")
   const seating = useTranslations("seating")
+  const locale = useLocale()
   const list = useList()
   const headWords = (head: LineHead, how: string): string => {
     if (head.kind === "stage") return t("areas.stage", { row: head.row, method: how })
@@ -86,11 +89,14 @@ function useSentences({ method, areas, parity }: ChangeProposal, name: (id: stri
   }
   const parityWords = (one: ParityChange): string => {
     const turn = one.before % 2 === one.after % 2 ? "same" : one.before % 2 === 1 ? "odd_even" : "even_odd"
-    return [
-      t(`parity.${turn}`, { row: one.row, before: one.before, after: one.after }),
-      one.movedFrom > 0 ? t("parity.moved", { from: Math.max(0, one.movedFrom - 1) }) : t("parity.still"),
-      t(`parity.${one.first}`),
-    ].join("，")
+    return phrases(
+      [
+        t(`parity.${turn}`, { row: one.row, before: one.before, after: one.after }),
+        one.movedFrom > 0 ? t("parity.moved", { from: Math.max(0, one.movedFrom - 1) }) : t("parity.still"),
+        t(`parity.${one.first}`),
+      ],
+      locale,
+    )
   }
   const sentences = parity.map(parityWords)
   if (method === "recommended") {

@@ -57,7 +57,7 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   className="font-medium text-ink-2 no-underline hover:text-ink"
                 >
                   {t(`short.${id}`)}
-                  {id === "name" && sorted ? <span className="text-[12px]">（{t("table.strokes")}）</span> : null}
+                  {id === "name" && sorted ? <span className="text-[12px]">{t("table.strokes")}</span> : null}
                   <span aria-hidden="true" className="inline-block w-4 text-center">
                     {sorted ? (sorted === "desc" ? "↓" : "↑") : ""}
                   </span>

@@ -6,6 +6,7 @@ import { SelectField } from "@/components/ui/field"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { meetingsIn } from "@/lib/occupancy/rules/meetings-in"
 import type { Finding } from "@/lib/occupancy/schema"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 import { useWeekHand } from "./hand/use-week-hand"
 import type { Scene } from "./scene"
 import { WeekColumn } from "./week-column"
@@ -117,8 +118,8 @@ function FilterField({
     },
     {
       label: t("rooms"),
-      choices: venues.flatMap(({ name: venue, rooms }) =>
-        rooms.map(({ id, name }) => ({ label: `${venue}·${name}`, filter: { kind: "room", id } as const })),
+      choices: venues.flatMap(({ name: venueName, rooms }) =>
+        rooms.map(({ id, name }) => ({ label: roomTitle({ venueName, name }), filter: { kind: "room", id } as const })),
       ),
     },
   ]

@@ -1,7 +1,9 @@
 "use client"
 
+import { useLocale } from "next-intl"
 import { useMemo, useState } from "react"
 import type { SeatLooks } from "@/components/seat-map/seat-layer"
+import { phrases } from "@/lib/kernel/listed"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import type { SeatingPerson, SeatingPlanDto, SeatingSeat } from "@/lib/seating/schema"
 import { seatLooks } from "./looks"
@@ -16,11 +18,12 @@ export function useLooks(
   only: string | null,
 ): SeatLooks {
   const { t } = useSeatingWords()
+  const locale = useLocale()
   const [memory] = useState<{ looks: SeatLooks }>({ looks: {} })
   return useMemo(() => {
     const problems = new Set(plan.findings.flatMap((one) => (blocksPublishing(one) ? one.seatIds : [])))
     const spoken = (person: SeatingPerson): string =>
-      [person.shownName, person.groupName || t(`category.${person.category}`)].join("，")
+      phrases([person.shownName, person.groupName || t(`category.${person.category}`)], locale)
     const ask = {
       seats,
       people,
@@ -38,5 +41,5 @@ export function useLooks(
     // Only a cache: the result does not depend on it.
     memory.looks = seatLooks(ask, memory.looks)
     return memory.looks
-  }, [memory, plan.findings, plan.holds, plan.reserves, plan.groups, seats, people, groupPlace, only, t])
+  }, [memory, plan.findings, plan.holds, plan.reserves, plan.groups, seats, people, groupPlace, only, t, locale])
 }

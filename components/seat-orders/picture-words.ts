@@ -1,4 +1,5 @@
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
+import { clauses } from "@/lib/kernel/listed"
 import { linesOf, type OrderDrawing } from "@/lib/seating/rules/orders/picture"
 import type { OrderPlace } from "@/lib/seating/schema/orders"
 
@@ -8,6 +9,7 @@ const LETTERS = "ABCDEFGH"
 /** Formats the labels of places, and describes the drawing in a sentence. */
 export function usePictureWords() {
   const t = useTranslations("orders")
+  const locale = useLocale()
   const mark = ({ side, number, role, block }: OrderPlace): string => {
     if (role === "interpreter") return t("marks.interpreter")
     if (block !== undefined && role === "head") return `${LETTERS[block % LETTERS.length]}${t("marks.head")}`
@@ -22,7 +24,7 @@ export function usePictureWords() {
         places: line.map((place) => mark(place) + (place.free ? t("said.free") : "")).join(" "),
       }),
     )
-    return t("said.picture", { name, view, rows: rows.join("；") })
+    return t("said.picture", { name, view, rows: clauses(rows, locale) })
   }
   return { t, mark, sentence }
 }

@@ -1,7 +1,8 @@
 import type { Translator } from "next-intl"
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
 import type { SeatComparison } from "@/lib/documents/queries/release-desk"
+import { clauses } from "@/lib/kernel/listed"
 import type { SeatDifference } from "@/lib/seating/schema/release"
 import { partsWords, stateWords } from "./state-words"
 
@@ -14,6 +15,7 @@ export async function DifferencePanel({
   actions?: React.ReactNode
 }) {
   const t = await getTranslations("releases")
+  const locale = await getLocale()
   const { from, to, people, listed } = comparison
   const stage = people.filter((one) => one.onStage)
   const parts = [
@@ -42,7 +44,9 @@ export async function DifferencePanel({
               >
                 <span className="w-32 shrink-0 font-medium">{one.name}</span>
                 <span className="w-28 shrink-0 truncate text-[14px] text-ink-2">{one.groupName}</span>
-                <span className="min-w-0 flex-1 basis-64 text-[15px] tabular-nums">{wordsOf(t, one).join("；")}</span>
+                <span className="min-w-0 flex-1 basis-64 text-[15px] tabular-nums">
+                  {clauses(wordsOf(t, one), locale)}
+                </span>
               </li>
             ))}
           </ul>

@@ -3,6 +3,7 @@ import { type Cell, detectTable, type FieldSpec, isFormula, saysNone, type Table
 import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheet-records"
 import { type WhenReader, whenReader } from "@/lib/kernel/when/cells"
 import { daysOf } from "@/lib/kernel/when/days"
+import { PLENARY_WORDS } from "@/lib/meetings/schema/kinds"
 import { normaliseName } from "@/lib/names/rules/normalise"
 import type { AttendanceRecord, Occasion, RecordStanding } from "../schema/record"
 
@@ -35,7 +36,7 @@ const CATEGORIES: Words<Occasion> = [
   ["activity", /活动|座谈|视察|调研|检查|培训|^activity$/i],
   ["committee", /常委会|常务委员会|^committee$/i],
   ["delegation", /代表团|分团|^delegation$/i],
-  ["plenary", /全体会议|预备会|全会|^plenary$/i],
+  ["plenary", new RegExp(PLENARY_WORDS.join("|"), "i")],
   ["session", /大会|人代会|^session$/i],
 ]
 const APPROVALS: Words<boolean> = [

@@ -4,6 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { canEditVenues } from "@/lib/venues/queries/access"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 import { mayIssueLinks } from "../policy"
 import type { FeedRefusal, FeedSubject } from "../schema/feeds"
 
@@ -26,7 +27,7 @@ async function openRoom(tx: Tx, actor: Actor, roomId: string): Promise<Opened> {
   if (!room) return missing
   const keeper = actor.kind === "user" && room.keeperId === actor.id
   if (!keeper && !(await canEditVenues(actor, tx))) return refuse({ code: "not_allowed" })
-  return accept({ eventId: null, title: `${room.venue.name}·${room.name}` })
+  return accept({ eventId: null, title: roomTitle({ venueName: room.venue.name, name: room.name }) })
 }
 
 /**

@@ -8,6 +8,7 @@ import type { MeetingPlan } from "@/lib/meetings/schema"
 import type { KindNames } from "@/lib/meetings/schema/kinds"
 import type { Participant } from "@/lib/people/schema"
 import { clock } from "@/lib/platform/clock"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 import type { RoomDto } from "@/lib/venues/schema"
 import { InputError } from "../input-error"
 import { type Asides, type LeftOut, noteOf } from "./asides"
@@ -112,7 +113,7 @@ export async function roomsNamed(file: string): Promise<string[]> {
     rooms: null,
   })
   const names = rows.flatMap(({ cells }) =>
-    roomsIn(cells.room ?? "").map((room) => [cells.venue, room].filter((part) => part !== undefined).join("·")),
+    roomsIn(cells.room ?? "").map((name) => roomTitle({ venueName: cells.venue ?? "", name })),
   )
   return [...new Set(names)]
 }

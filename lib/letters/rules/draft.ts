@@ -3,7 +3,7 @@ import type { EventPart } from "@/lib/findings/rules/details"
 import type { CalendarVersion, EventLine } from "@/lib/itineraries/rules/event-lines"
 import { eventLines } from "@/lib/itineraries/rules/event-lines"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { enumerated } from "@/lib/kernel/listed"
+import { enumerated, phrases } from "@/lib/kernel/listed"
 import type { Zone } from "@/lib/kernel/zoned"
 import { dayOf, timeOf, weekdayLabel } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/meetings/checks"
@@ -104,7 +104,7 @@ export function changesBetween(before: CalendarVersion, after: CalendarVersion, 
       const said = pairs.flatMap(([what, from, to]) =>
         from === to ? [] : `${what}由${from || "待定"}改为${to || "待定"}`,
       )
-      return said.length > 0 ? { id, text: `${was.title}的${said.join("，")}` } : []
+      return said.length > 0 ? { id, text: `${was.title}的${phrases(said, "zh-CN")}` } : []
     })
   const people = [...before.meetings, ...after.meetings]
     .filter(({ id }) => changed.some((one) => one.id === id))
@@ -159,12 +159,13 @@ export function draftedLetter(
     format: "letter",
     addressees: kind === "invitation" ? "各位特邀人员" : kind === "observers" ? "各列席单位" : "各位代表，各有关单位",
     categories: kind === "invitation" ? ["INVITED"] : kind === "observers" ? ["OBSERVER"] : [],
-    contact: [
-      settings.contactName && `联系人：${settings.contactName}`,
-      settings.contactPhone && `联系电话：${settings.contactPhone}`,
-    ]
-      .filter(Boolean)
-      .join("，"),
+    contact: phrases(
+      [
+        settings.contactName && `联系人：${settings.contactName}`,
+        settings.contactPhone && `联系电话：${settings.contactPhone}`,
+      ],
+      "zh-CN",
+    ),
   }
 }
 

@@ -1,5 +1,5 @@
 import { fromMinutes } from "@/lib/kernel/interval"
-import { enumerated } from "@/lib/kernel/listed"
+import { clauses, enumerated } from "@/lib/kernel/listed"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, WaitsFor } from "../schema"
 import { usualWord } from "../schema/kinds"
@@ -61,7 +61,7 @@ export function summaryOf(
     minutes: meeting.minutes ?? null,
     equipment: enumerated(meeting.equipment ?? []),
     allowedDays: enumerated(meeting.allowedDays ?? []),
-    waitsFor: (names.waitsFor ?? []).join("；"),
+    waitsFor: clauses(names.waitsFor ?? [], "zh-CN"),
     pinned: meeting.pinned ?? false,
   }
 }

@@ -87,6 +87,9 @@ export const beginsTogether = (kind: string): boolean => kindRules(kind).seated 
 /** True for 全体会议 and 预备会议. */
 export const isPlenary = ({ kind }: { readonly kind: string }): boolean => kindRules(kind).plenary
 
+/** What files and people call the kinds that are plenary. */
+export const PLENARY_WORDS = MEETING_KINDS.flatMap((kind) => (isPlenary({ kind }) ? kindRules(kind).words : []))
+
 const BY_WORD = new Map(
   MEETING_KINDS.flatMap((kind) => KINDS[kind].words.map((word): [string, MeetingKind] => [word.toLowerCase(), kind])),
 )

@@ -1,3 +1,4 @@
+import { phrases } from "@/lib/kernel/listed"
 import { charactersOf, withOneDot, withoutInvisible, withoutSelectors } from "./characters"
 import { isHan } from "./han"
 
@@ -57,7 +58,7 @@ export function splitAnnotation(raw: string): { name: string; annotation: string
     name = match[1] ?? ""
     if (match[2]?.trim()) remarks.unshift(match[2].trim())
   }
-  return { name: bare(name), annotation: remarks.join("，") }
+  return { name: bare(name), annotation: phrases(remarks, "zh-CN") }
 }
 
 function bare(text: string): string {

@@ -14,6 +14,7 @@ import { baseUrl } from "@/lib/platform/base-url"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
+import { noticeRound } from "../rules/mail-key"
 import { ownPageMark } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
 import { mailPayload } from "../schema"
@@ -117,7 +118,7 @@ export async function undoableNotice(actor: Actor, eventId: string, now: Date) {
   const held =
     notice &&
     (await db().outboxMessage.findFirst({
-      where: { round: `notice:${notice.id}`, nextTryAt: { gt: now }, takenAt: null, failedAt: null },
+      where: { round: noticeRound(notice.id), nextTryAt: { gt: now }, takenAt: null, failedAt: null },
     }))
   return (
     notice &&

@@ -7,6 +7,7 @@ import type { Tx } from "@/lib/platform/db"
 import { perLanguage } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { whoHasAnswered } from "../queries/receipts"
+import { noticeRound } from "../rules/mail-key"
 import { takeEarlierAlong } from "./outbox"
 import type { ToldWords } from "./tell-people"
 import { roundStart, tellPeople } from "./tell-people"
@@ -74,7 +75,7 @@ export async function createNotice(
   }
   // The group hears only of what goes to most people.
   const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id } }))
-  const key = `notice:${notice.id}`
+  const key = noticeRound(notice.id)
   const urgentBy = draft.urgent ? actor.name : undefined
   const { mails } = await tellPeople(
     tx,

@@ -3,6 +3,7 @@ import type { SendingChannel } from "@/lib/kernel/channels"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
+import { noticeRound } from "../rules/mail-key"
 import type { MailPayload } from "../schema"
 
 export type OutgoingMail = {
@@ -52,7 +53,7 @@ export async function takeEarlierAlong(
   await tx.$executeRaw`
     UPDATE "OutboxMessage" SET "urgentBy" = coalesce("urgentBy", ${urgentBy ?? null}), "nextTryAt" = least("nextTryAt", ${start})
     WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused AND round < ${round}
-      AND round = ANY(ARRAY(SELECT 'notice:' || id FROM "Notice" WHERE "eventId" = ${eventId} AND kind = 'PUBLISHED'))
+      AND round = ANY(ARRAY(SELECT ${noticeRound("")}::text || id FROM "Notice" WHERE "eventId" = ${eventId} AND kind = 'PUBLISHED'))
       AND (payload->>'pageOf' IN (SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE round = ${round})) IS TRUE`
 }
 

@@ -15,6 +15,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { maySendNotices } from "../policy"
 import type { RoundSummary } from "../queries/deliveries"
 import { roundSummary } from "../queries/deliveries"
+import { noticeRound } from "../rules/mail-key"
 import { UNDO_SECONDS } from "../rules/retry"
 import { unknownField } from "../rules/short"
 import type { noticeSettingsAsk, steerRoundAsk } from "../schema"
@@ -75,7 +76,7 @@ export async function dryRun(
     async (tx) => {
       const sent = await send(tx)
       if (!sent.ok) return sent
-      seen = { ...(await roundSummary(tx, `notice:${sent.value.noticeId}`, name)), people: sent.value.recipients }
+      seen = { ...(await roundSummary(tx, noticeRound(sent.value.noticeId), name)), people: sent.value.recipients }
       return refuse({ code: "changed_meanwhile" })
     },
     { timeoutMs: 120_000 },

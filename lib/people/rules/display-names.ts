@@ -1,3 +1,5 @@
+import { phrases } from "@/lib/kernel/listed"
+
 export type Namesake = {
   id: string
   name: string
@@ -17,11 +19,11 @@ const TELLERS: readonly Teller[] = [
   (p) => p.groupShortName,
   (p) => (p.sex === "FEMALE" ? "女" : ""),
   (p) => sexWord(p.sex),
-  (p) => [sexWord(p.sex), p.groupShortName].filter(Boolean).join("，"),
+  (p) => phrases([sexWord(p.sex), p.groupShortName], "zh-CN"),
   (p) => p.unit,
-  (p) => [p.groupShortName, p.unit].filter(Boolean).join("，"),
+  (p) => phrases([p.groupShortName, p.unit], "zh-CN"),
   (p) => p.ethnicity,
-  (p) => [sexWord(p.sex), p.ethnicity, p.groupShortName, p.unit].filter(Boolean).join("，"),
+  (p) => phrases([sexWord(p.sex), p.ethnicity, p.groupShortName, p.unit], "zh-CN"),
 ]
 
 const allDifferent = (texts: readonly string[]): boolean => new Set(texts).size === texts.length
@@ -81,7 +83,7 @@ const LIST_TELLERS: readonly Teller[] = [
   () => "",
   (p) => p.groupShortName,
   (p) => p.unit,
-  (p) => [p.groupShortName, p.unit].filter(Boolean).join("，"),
+  (p) => phrases([p.groupShortName, p.unit], "zh-CN"),
 ]
 
 /**
@@ -95,11 +97,11 @@ export function listedNames(people: readonly Namesake[], { groupShown = false } 
   for (const same of byKey(people, key)) {
     const told = tell(
       same,
-      LIST_TELLERS.map((teller) => (person) => [...marks(person), teller(person)].filter(Boolean).join("，")),
+      LIST_TELLERS.map((teller) => (person) => phrases([...marks(person), teller(person)], "zh-CN")),
     )
     same.forEach((person, index) => {
       const own = told[index] ?? ""
-      const annotation = /^\d+$/.test(own) ? [...marks(person), own].join("，") : own
+      const annotation = /^\d+$/.test(own) ? phrases([...marks(person), own], "zh-CN") : own
       shown.set(person.id, bracketed(person.name, annotation))
     })
   }

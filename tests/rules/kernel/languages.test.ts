@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { clockText } from "@/lib/kernel/day-minutes"
-import { enumerated, listed } from "@/lib/kernel/listed"
+import { clauses, colonOf, enumerated, listed, phrases } from "@/lib/kernel/listed"
 import { dayAndTime, dayLabel, dayRange, momentLabel, shortDay } from "@/lib/kernel/zoned"
 
 const ZONE = "Asia/Shanghai"
@@ -17,6 +17,13 @@ describe("each language writes lists and days in its own way", () => {
     expect(dayLabel(day("2027-01-12"), ZONE, locale)).toBe(label)
     expect(shortDay(day("2027-01-12"), ZONE, locale)).toBe(short)
     expect(dayRange(day("2027-01-11"), day("2027-01-17"), ZONE, locale)).toEqual(range)
+  })
+
+  it.each([
+    ["zh-CN", "甲：乙，丙；丁"],
+    ["en", "甲: 乙, 丙; 丁"],
+  ] as const)("marks within a sentence in %s", (locale, sentence) => {
+    expect(`甲${colonOf(locale)}${clauses([phrases(["乙", "", "丙"], locale), null, "丁"], locale)}`).toBe(sentence)
   })
 
   it.each([

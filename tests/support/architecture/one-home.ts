@@ -1,11 +1,29 @@
 import type { Module } from "./scan"
 
-/** What stands in one place only: how a second copy looks, where the one is, and who may write it. */
-const HOMES: readonly { copy: RegExp; home: string; use: string }[] = [
+/** What stands in one place only: how a second copy looks, where the one is, and in which files it is looked for, if not in all. */
+const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp }[] = [
   { copy: /\.join\("、"\)/, home: "lib/kernel/listed.ts", use: "listed() for readers, enumerated() for data" },
+  { copy: /\.join\("[；，：]"\)/, home: "lib/kernel/listed.ts", use: "clauses(), phrases() or colonOf()" },
+  {
+    copy: /\}[；，：]/,
+    within: /^(app|components)\//,
+    home: "lib/kernel/listed.ts",
+    use: "clauses(), phrases(), colonOf() or a message",
+  },
   { copy: /padStart\(2, "0"\)\}:\$\{/, home: "lib/kernel/day-minutes.ts", use: "clockText()" },
   { copy: /^const (DAY|DAY_MINUTES|MINUTES_A_DAY) = (1440|24 \* 60)$/m, home: "lib/kernel/day-minutes.ts", use: "DAY" },
-  { copy: /venueName\} ?· ?\$\{/, home: "lib/venues/rules/room-title.ts", use: "roomTitle()" },
+  {
+    copy: /\}·\$?\{|venueName\} ?· ?\$\{|venue.*\.join\("·"\)/,
+    home: "lib/venues/rules/room-title.ts",
+    use: "roomTitle()",
+  },
+  {
+    copy: /(全体会议|预备会议?|全会)(\||", ")(全体会议|预备会|全会)/,
+    home: "lib/meetings/schema/kinds.ts",
+    use: "isPlenary(), PLENARY_WORDS",
+  },
+  { copy: /[`']notice:/, home: "lib/notices/rules/mail-key.ts", use: "noticeRound()" },
+  { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/events/policy.ts", use: "authorsOf()" },
   {
     copy: /(locale|lang|language) [!=]== "/,
     home: "lib/kernel/locale.ts",
@@ -15,7 +33,7 @@ const HOMES: readonly { copy: RegExp; home: string; use: string }[] = [
 
 export const secondCopies = (modules: readonly Module[]): string[] =>
   modules.flatMap(({ file, source }) =>
-    HOMES.filter(({ copy, home }) => file !== home && copy.test(source)).map(
+    HOMES.filter(({ copy, home, within }) => file !== home && (within?.test(file) ?? true) && copy.test(source)).map(
       ({ home, use }) => `${file} writes again what ${home} has: ${use}`,
     ),
   )

@@ -1,15 +1,17 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
 import type { LinkablePerson } from "@/lib/accounts/queries/accounts"
 import { type PlainRole, ROLES, type Role } from "@/lib/kernel/actor"
+import { colonOf } from "@/lib/kernel/listed"
 
 type Values = { displayName: string; role: Role; person: LinkablePerson | null }
 
 /** The name, role and person of an account, for creating and changing it. */
 export function AccountFields({ account, people }: { account?: Values; people: readonly LinkablePerson[] }) {
   const t = useTranslations("accounts")
+  const locale = useLocale()
   const roles = useTranslations("shell")
   const person = account?.person
   const known = person && !people.some((other) => other.id === person.id) ? [person, ...people] : people
@@ -26,7 +28,7 @@ export function AccountFields({ account, people }: { account?: Values; people: r
       <SelectField name="role" label={t("role")} hint={t("roleHint")} defaultValue={account?.role ?? "ORGANISER"}>
         {ROLES.map((role) => (
           <option key={role} value={role}>
-            {`${roles(`roles.${role}`)}：${t(`roleWords.${role}`)}`}
+            {roles(`roles.${role}`) + colonOf(locale) + t(`roleWords.${role}`)}
           </option>
         ))}
       </SelectField>

@@ -2,11 +2,13 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { Scroller } from "@/components/ui/scroller"
 import { auditWords } from "@/lib/audit/queries/words"
 import type { AuditLine } from "@/lib/audit/schema"
+import { colonOf } from "@/lib/kernel/listed"
 import { DEFAULT_ZONE, dayOf, timeOf } from "@/lib/kernel/zoned"
 
 export async function AuditTable({ lines }: { lines: readonly AuditLine[] }) {
   const t = await getTranslations("audit")
-  const words = auditWords(await getLocale())
+  const locale = await getLocale()
+  const words = auditWords(locale)
   return (
     <Scroller label={t("title")}>
       <table className="sheet-table">
@@ -51,7 +53,7 @@ export async function AuditTable({ lines }: { lines: readonly AuditLine[] }) {
                 <ul className="m-0 list-none p-0">
                   {words.changes(line.differences).map((one) => (
                     <li key={one.field} style={{ overflowWrap: "anywhere" }}>
-                      <span className="text-ink-2">{one.field}：</span>
+                      <span className="text-ink-2">{one.field + colonOf(locale)}</span>
                       {one.before ? <del className="text-ink-2">{one.before}</del> : null}
                       {one.before ? <span className="px-1">→</span> : null}
                       {one.after ? <ins className="no-underline">{one.after}</ins> : t("nothing")}

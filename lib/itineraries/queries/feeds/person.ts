@@ -3,6 +3,7 @@ import { HOLDING } from "@/lib/bookings/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { presenceOfPeople } from "@/lib/presence/queries/presence"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 import { withPresence } from "../../rules/with-presence"
 import type { ItineraryEntry } from "../../schema"
 import { entriesFormat } from "../../schema/itinerary"
@@ -64,7 +65,7 @@ export async function personFeed(personId: string): Promise<PersonFeed | null> {
   const bookings = rows.map((row) => ({
     id: row.id,
     title: row.confidential ? "" : row.title,
-    room: `${row.room.venue.name}·${row.room.name}`,
+    room: roomTitle({ venueName: row.room.venue.name, name: row.room.name }),
     from: row.startsAt,
     to: row.endsAt,
     sequence: row.revision,

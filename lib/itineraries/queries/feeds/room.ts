@@ -2,6 +2,7 @@ import { addDays } from "date-fns"
 import { publishedTitles } from "@/lib/bookings/queries/published-titles"
 import { HOLDING } from "@/lib/bookings/schema"
 import { db } from "@/lib/platform/db"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 
 /** An entry in the calendar of a room. `title` is "" when confidential or not published yet. */
 type RoomLine = {
@@ -103,5 +104,5 @@ export async function roomFeed(roomId: string, now: Date): Promise<RoomFeed | nu
   const to = addDays(now, AHEAD_DAYS)
   const found = await Promise.all([meetingLines, bookingLines, blockLines].map((read) => read(roomId, from, to)))
   const lines = found.flat().sort((a, b) => a.from.getTime() - b.from.getTime() || (a.id < b.id ? -1 : 1))
-  return { kind: "ROOM", title: `${room.venue.name}·${room.name}`, lines }
+  return { kind: "ROOM", title: roomTitle({ venueName: room.venue.name, name: room.name }), lines }
 }

@@ -1,6 +1,6 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type CellProblem, hasErrors, type PreviewRow, type ReadRow, type RowStatus, rowKey } from "@/lib/kernel/import"
-import { enumerated } from "@/lib/kernel/listed"
+import { clauses, enumerated } from "@/lib/kernel/listed"
 import { roomTitle } from "@/lib/venues/rules/room-title"
 import type { RoomDto } from "@/lib/venues/schema"
 import type { ScheduleImport } from "./plan-import"
@@ -18,7 +18,7 @@ function readRowOf(entries: readonly ScheduleEntry[], rooms: readonly RoomDto[])
       (one, index) => times.findIndex(({ from, to }) => from === one.from && to === one.to) === index,
     ),
     room: enumerated([...new Set(titles)]),
-    people: [entries[0]?.scopeText, entries[0]?.chairText].filter(Boolean).join("；"),
+    people: clauses([entries[0]?.scopeText, entries[0]?.chairText], "zh-CN"),
   }
 }
 

@@ -2,6 +2,7 @@ import type { Interval } from "@/lib/kernel/interval"
 import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheet"
 import type { SheetRecord } from "@/lib/kernel/sheet-records"
 import type { WhenReader } from "@/lib/kernel/when/cells"
+import { roomTitle } from "@/lib/venues/rules/room-title"
 import type { RoomDto } from "@/lib/venues/schema"
 import { type KindNames, kindFromWords } from "../../schema/kinds"
 import { meetingScopes } from "../meeting-scopes"
@@ -51,7 +52,7 @@ const UNDECIDED = /^(?:待定|未定|另定|待通知|另行通知|tbd|tba)$/i
  */
 function roomsOf(venue: string, place: string, rooms: readonly RoomDto[], tell: Tell): string[] | null {
   if (place === "" || UNDECIDED.test(place)) return []
-  const titled = (room: string): string => [venue, room].filter((part) => part !== "").join("·")
+  const titled = (room: string): string => roomTitle({ venueName: venue, name: room })
   const whole = findRoom(titled(place), rooms)
   if (whole.roomId !== null) return [whole.roomId]
   const parts = roomsIn(place)

@@ -1,5 +1,5 @@
 import type { CellProblem } from "@/lib/kernel/import"
-import { enumerated } from "@/lib/kernel/listed"
+import { enumerated, phrases } from "@/lib/kernel/listed"
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheet"
 import { POST, usualOrder } from "@/lib/names/rules/behind"
 import { compatibilityIdeographs, splitAnnotation } from "@/lib/names/rules/normalise"
@@ -82,7 +82,8 @@ export function readName(cell: Cell | undefined, complain: Complain): ReadName {
   const parts = annotation.split(/[，,、；\s]+/u).filter(Boolean)
   const sex = parts.includes("女") ? "FEMALE" : parts.includes("男") ? "MALE" : null
   const ethnicity = parts.find((part) => /^.{1,5}族$/u.test(part)) ?? ""
-  const rest = parts.filter((part) => !["男", "女", ethnicity].includes(part)).join("，")
+  const others = parts.filter((part) => !["男", "女", ethnicity].includes(part))
+  const rest = phrases(others, "zh-CN")
   const told = title === "先生" ? "MALE" : title === "女士" ? "FEMALE" : null
   return { name: name.slice(0, NAME_LIMIT), sex: sex ?? told, ethnicity, annotation: rest, post }
 }

@@ -85,10 +85,7 @@ export function matchRows(
     }
     candidates.set(row, possible.slice(0, 8).map(candidate))
     const field = namesakes.length > 0 ? "name" : "phone"
-    const others = possible
-      .slice(0, 3)
-      .map((p) => candidate(p).label)
-      .join("；")
+    const others = { list: possible.slice(0, 3).map((p) => candidate(p).label) }
     row.problems.push({ field, code: "which_person", severity: "error", data: { others } })
   }
   return { matched, candidates }

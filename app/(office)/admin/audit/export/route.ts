@@ -3,6 +3,7 @@ import { AUDIT_EXPORT, auditPage } from "@/lib/audit/queries/page"
 import { auditWords } from "@/lib/audit/queries/words"
 import { auditFilter, type Difference } from "@/lib/audit/schema"
 import { recordHandOut } from "@/lib/audit/store"
+import { clauses, colonOf } from "@/lib/kernel/listed"
 import { DEFAULT_ZONE, dayOf, stampOf } from "@/lib/kernel/zoned"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
@@ -16,8 +17,9 @@ export const GET = route({}, async (request: Request) => {
   const page = actor && (await auditPage(actor, filter, AUDIT_EXPORT))
   if (!page) return new Response(null, { status: 404 })
   const t = await getTranslations("audit")
-  const words = auditWords(await getLocale())
-  const change = (one: Difference): string => `${one.field}：${one.before} → ${one.after}`
+  const locale = await getLocale()
+  const words = auditWords(locale)
+  const change = (one: Difference): string => `${one.field}${colonOf(locale)}${one.before} → ${one.after}`
   const book = await aside(
     "writeWorkbook",
     [
@@ -39,7 +41,7 @@ export const GET = route({}, async (request: Request) => {
           words.action(line.action),
           line.subjectTitle,
           line.eventTitle,
-          words.changes(line.differences).map(change).join("；"),
+          clauses(words.changes(line.differences).map(change), locale),
         ]),
       },
     ],

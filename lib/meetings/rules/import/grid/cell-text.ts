@@ -1,4 +1,4 @@
-import { enumerated } from "@/lib/kernel/listed"
+import { clauses, enumerated, phrases } from "@/lib/kernel/listed"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import { normaliseHeader } from "@/lib/kernel/sheet"
 import type { WhenReader } from "@/lib/kernel/when/cells"
@@ -107,12 +107,12 @@ class CellReader {
     for (const part of inside.split(/[,，;；]/).map((one) => one.trim())) {
       const key = this.partOf(part)
       if (!key) rest.push(part)
-      else if (key === "room") into.room = [into.room, part].filter(Boolean).join("，")
+      else if (key === "room") into.room = phrases([into.room, part], "zh-CN")
       else into[key] = enumerated([into[key], part.replace(ROLE_BEHIND, "").trimEnd()].filter(Boolean))
     }
     if (inside === "" || rest.length === inside.split(/[,，;；]/).length) return title
     const bare = this.fromBrackets(before, into)
-    return rest.length === 0 ? bare : `${bare}（${rest.join("，")}）`
+    return rest.length === 0 ? bare : `${bare}（${phrases(rest, "zh-CN")}）`
   }
 
   titled(text: string, into: CellMeeting): void {
@@ -132,7 +132,7 @@ class CellReader {
     const fresh = this.current === null || text !== written
     if (field && field !== "title") {
       const into = this.current ?? this.begin()
-      into[field] = [into[field], labelled?.[2]].filter(Boolean).join("；")
+      into[field] = clauses([into[field], labelled?.[2]], "zh-CN")
       return
     }
     const { time, half, rest } = this.timeOf(text)
@@ -163,7 +163,7 @@ class CellReader {
     else if (own.room !== "" || own.time !== "" || (MEETS.test(text) && MEETS.test(current.title))) {
       this.all.push(own)
       this.current = own
-    } else current.note = [current.note, text].filter(Boolean).join("；")
+    } else current.note = clauses([current.note, text], "zh-CN")
   }
 }
 

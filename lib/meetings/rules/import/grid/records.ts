@@ -1,5 +1,5 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { enumerated } from "@/lib/kernel/listed"
+import { clauses, enumerated } from "@/lib/kernel/listed"
 import { cellName, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheet"
 import { isRemark, type SheetRecord } from "@/lib/kernel/sheet-records"
 import type { WhenReader } from "@/lib/kernel/when/cells"
@@ -237,7 +237,7 @@ export function readGrid(
         room: enumerated(piece.places) || null,
         scope: enumerated(piece.people) || null,
         chair: piece.chair || null,
-        note: [label.other, piece.note].filter(Boolean).join("；") || null,
+        note: clauses([label.other, piece.note], "zh-CN") || null,
       },
     }
   })

@@ -1,10 +1,11 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { ImportWizard } from "@/components/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import { decodeOutcome } from "@/lib/kernel/encoded"
+import { clauses } from "@/lib/kernel/listed"
 import type { PeoplePreview } from "@/lib/people/queries/import-preview"
 import { IMPORT_FIELDS } from "@/lib/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/people/schema"
@@ -42,6 +43,7 @@ export function PeopleImport({ eventId, preview, confirm }: Props) {
 
 function Consequences({ preview }: { preview: PeoplePreview }) {
   const t = useTranslations("people")
+  const locale = useLocale()
   const { newGroups, missing, renumbered } = preview
   return (
     <>
@@ -57,15 +59,15 @@ function Consequences({ preview }: { preview: PeoplePreview }) {
           {t("import.missingLead")}
           <details>
             <summary>
-              {missing
-                .slice(0, 3)
-                .map(({ label }) => label)
-                .join("；")}
+              {clauses(
+                missing.slice(0, 3).map(({ label }) => label),
+                locale,
+              )}
             </summary>
-            {missing
-              .slice(3, 500)
-              .map(({ label }) => label)
-              .join("；")}
+            {clauses(
+              missing.slice(3, 500).map(({ label }) => label),
+              locale,
+            )}
           </details>
         </Callout>
       ) : null}

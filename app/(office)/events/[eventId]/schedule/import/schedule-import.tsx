@@ -1,12 +1,13 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { ImportWizard } from "@/components/import-wizard/import-wizard"
 import type { Choosing } from "@/components/import-wizard/types"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { decodeOutcome } from "@/lib/kernel/encoded"
+import { clauses } from "@/lib/kernel/listed"
 import { SCHEDULE_FIELDS, WITHOUT_END } from "@/lib/meetings/rules/import/fields"
 import type { AnyPreview, AnyWritten } from "@/lib/meetings/store/import-any"
 import type { confirmScheduleAction, previewScheduleAction } from "./actions"
@@ -88,17 +89,21 @@ function WithoutEnd({ preview, choosing }: { preview: AnyPreview; choosing: Choo
 
 function Consequences({ preview }: { preview: AnyPreview }) {
   const t = useTranslations("schedule")
+  const locale = useLocale()
   const { headings, notInFile } = preview
   return (
     <>
       {headings.length > 0 ? (
         <Callout title={t("importing.headings", { count: headings.length })}>
-          {headings.map(({ code, title }) => `${code} ${title}`).join("；")}
+          {clauses(
+            headings.map(({ code, title }) => `${code} ${title}`),
+            locale,
+          )}
         </Callout>
       ) : null}
       {notInFile.length > 0 ? (
         <Callout tone="amber" title={t("importing.notInFile", { count: notInFile.length })}>
-          {notInFile.slice(0, 200).join("；")}
+          {clauses(notInFile.slice(0, 200), locale)}
         </Callout>
       ) : null}
     </>
