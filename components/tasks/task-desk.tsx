@@ -17,6 +17,7 @@ import { useList } from "@/components/ui/use-list"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Undoable } from "@/lib/steps/schema"
 import type { TaskDto } from "@/lib/tasks/schema"
+import { CalledOff } from "./called-off"
 import { filteredTasks, SHOWS, type Show, type TaskFilter } from "./filter"
 import { OwnerSelect } from "./owner-select"
 import { QuickAdd } from "./quick-add"
@@ -30,12 +31,12 @@ const VIEWS = { table: TaskTable, board: StatusBoard, calendar: TaskCalendar, lo
 const VIEW_NAMES = Object.keys(VIEWS) as (keyof typeof VIEWS)[]
 
 /** 移交: all of somebody's unfinished tasks at once, with who gets how many shown before. */
-function HandOver({ scene: { eventId, staff, tasks, actions } }: { scene: TaskScene }) {
+function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { scene: TaskScene }) {
   const t = useTranslations("tasks")
   const list = useList()
   const [fromId, setFrom] = useState("")
   const [toId, setTo] = useState("")
-  const theirs = tasks.filter(({ ownerId, status }) => ownerId === fromId && status !== "DONE")
+  const theirs = [...tasks, ...calledOff].filter(({ ownerId, status }) => ownerId === fromId && status !== "DONE")
   const heirs = groupedBy(
     theirs,
     ({ backupName }) => staff.find(({ id }) => id === toId)?.name ?? (backupName || t("nobody")),
@@ -150,6 +151,7 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
             </a>
           ) : null}
         </div>
+        <CalledOff scene={scene} onEdit={setForm} />
         {shown.length > 0 ? (
           <View scene={scene} shown={shown} onEdit={setForm} />
         ) : (

@@ -60,10 +60,11 @@ function KindFields({ given }: { given: TaskRecord }) {
 /** Creates or changes one task. */
 export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: TaskDto | null; onClose: () => void }) {
   const t = useTranslations("tasks")
-  const { eventId, zone, staff, leaders, meetings, tasks, actions } = scene
+  const { eventId, zone, staff, leaders, tasks, calledOff, actions } = scene
   const given = task ?? blankTask("")
   const due = given.dueAt ? new Date(given.dueAt) : null
-  const others = tasks
+  const meetings = scene.meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
+  const others = [...tasks, ...calledOff.filter(({ id }) => given.afterIds.includes(id))]
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))

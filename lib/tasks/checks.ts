@@ -22,7 +22,7 @@ import type { SaidPart } from "@/lib/presence/checks"
 import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { presenceOfPlain } from "@/lib/presence/rules/plain"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
-import { isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
+import { isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
 import type { TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
@@ -63,7 +63,7 @@ const openIn = oncePer(({ plan, work }: Part): Open[] => {
     meeting: meetings.get(task.meetingId ?? ""),
     due: task.dueAt === null ? null : Date.parse(task.dueAt) / 60_000,
   }))
-  return all.filter(({ task, meeting }) => task.status !== "DONE" && !meeting?.cancelled)
+  return all.filter(({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting))
 })
 
 function ownerNameIn({ plan }: Part, id: string | null): string {

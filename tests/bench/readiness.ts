@@ -60,7 +60,7 @@ async function inStore(actor: UserActor) {
     now: NOW,
     zone: event.zone,
     staff,
-    meetings: meetings.map(({ id, title }) => ({ id, title, startsAt: null })),
+    meetings: meetings.map(({ id, title }) => ({ id, title, startsAt: null, cancelled: false })),
   }
   const parsed = warm(
     () => "明天下午3点前 钱春 摆好桌牌 @全体会议",

@@ -4,6 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { unansweredCount } from "@/lib/notices/queries/requests"
 import { db } from "@/lib/platform/db"
+import { STILL_TO_DO } from "@/lib/tasks/queries/tasks"
 import { isRed } from "../rules/board"
 import { unseatedIn } from "../rules/unseated"
 import { findingStream } from "./stream"
@@ -24,7 +25,7 @@ export async function eventCounts(
   const eventId = event.id
   const [people, late, unanswered, { findings }] = await Promise.all([
     db().participation.count({ where: { eventId } }),
-    db().task.count({ where: { eventId, status: { not: "DONE" }, OR: [{ dueAt: { lt: now } }, { ownerId: null }] } }),
+    db().task.count({ where: { eventId, ...STILL_TO_DO, OR: [{ dueAt: { lt: now } }, { ownerId: null }] } }),
     unansweredCount(eventId),
     findingStream(event),
   ])

@@ -11,6 +11,7 @@ import { pick } from "@/lib/kernel/pick"
 import { Recent } from "@/lib/kernel/recent"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { isOverdue } from "@/lib/tasks/rules/key-tasks"
+import { isCalledOff } from "@/lib/tasks/rules/task"
 import type { CommandNews } from "../schema"
 import { roomsNow } from "./rooms"
 
@@ -20,9 +21,9 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
   const minute = toMinutes(now)
   const [rooms, { snapshot, rows }] = await Promise.all([roomsNow(event, now), readinessIn(event)])
   const nameOf = (id: string | null = null): string => listedAs(snapshot.plan.participants, id)?.name ?? ""
-  const cancelled = new Set(snapshot.plan.meetings.flatMap((one) => (one.cancelled ? one.id : [])))
+  const meetings = new Map(snapshot.plan.meetings.map((meeting) => [meeting.id, meeting]))
   const overdue = snapshot.work
-    .filter((task) => isOverdue(task, now) && !cancelled.has(task.meetingId ?? ""))
+    .filter((task) => isOverdue(task, now) && !isCalledOff(task, meetings.get(task.meetingId ?? "")))
     .reverse()
     .sort((a, b) => a.priority - b.priority)
   const row = rows.find(({ meetings }) => (meetings[0]?.from ?? 0) > minute)

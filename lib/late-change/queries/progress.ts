@@ -3,6 +3,7 @@ import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { REACH } from "@/lib/notices/queries/receipts"
 import type { Reach } from "@/lib/notices/rules/reach"
 import { db } from "@/lib/platform/db"
+import { STILL_TO_DO } from "@/lib/tasks/queries/tasks"
 import { several } from "../rules/several"
 import { namedRole } from "../rules/touched"
 import type { ProgressLine } from "../schema/progress"
@@ -80,7 +81,7 @@ async function taskLines(
   const raised = tasks.map(({ id }) => id)
   const orphaned = {
     ownerId: subject.id,
-    status: { not: "DONE" as const },
+    ...STILL_TO_DO,
     meetingId: { in: meetings.map(({ meetingId }) => meetingId) },
   }
   const rows = await db().task.findMany({

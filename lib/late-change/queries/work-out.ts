@@ -13,6 +13,7 @@ import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { scopeOfPart } from "@/lib/presence/rules/scope"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
+import { STILL_TO_DO } from "@/lib/tasks/queries/tasks"
 import { NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
 import { insteadLines, meetingsOf, quorumLines, stillToCome, toldOf, touchedOf } from "../rules/touched"
 import type { ChangeAsk } from "../schema"
@@ -130,7 +131,7 @@ async function ofPerson(
   )
   const tasks = away
     ? await tx.task.findMany({
-        where: { eventId: event.id, ownerId: subject.id, status: { not: "DONE" } },
+        where: { eventId: event.id, ownerId: subject.id, ...STILL_TO_DO },
         select: { id: true, title: true },
         orderBy: [{ dueAt: "asc" }, { id: "asc" }],
       })

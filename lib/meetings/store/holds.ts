@@ -100,7 +100,7 @@ export async function rewriteHolds(
   strict: ReadonlySet<string>,
 ): Promise<Outcome<null, HoldRefusal>> {
   const { event } = opened
-  await keepDistance(tx, event, opened.takeShifts())
+  await keepDistance(tx, opened)
   const titles = titlesOf(opened)
   const seen = await outdatedHolds(tx, opened, await opened.rooms())
   const touched = new Set([

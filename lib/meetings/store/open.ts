@@ -23,12 +23,9 @@ export type Opened = KnownPlan & {
   wroteMany(): Promise<void>
   /** What has changed since the meetings were read, or since this was called last. */
   takeChanges(): MeetingChange[]
-  /** Which meetings begin earlier or later than when they were read, or than when this was called last. */
-  takeShifts(): Shift[]
+  /** The meetings as they were read, or as they were when this was called last. */
+  takeEarlier(): readonly MeetingPlan[]
 }
-
-/** `minutes`: below 0 when the meeting begins earlier. */
-export type Shift = { readonly meetingId: string; readonly minutes: number }
 
 const openedIn = new WeakMap<Tx, Map<string, Opened>>()
 
@@ -48,13 +45,10 @@ export async function openMeetings(tx: Tx, actor: Actor, eventId: string): Promi
   return accept(opened)
 }
 
-const startsOf = (meetings: readonly MeetingPlan[]): Map<string, number> =>
-  new Map(meetings.flatMap(({ id, from }) => (from === null ? [] : [[id, from]])))
-
 function openedPlan(tx: Tx, read: KnownPlan): Opened {
   let { meetings, rooms } = read
   let earlier = meetings
-  let starts = startsOf(meetings)
+  let taken = meetings
   const { event, roster } = read
   const find = (id: string) => meetings.find((meeting) => meeting.id === id)
   const opened: Opened = {
@@ -91,13 +85,10 @@ function openedPlan(tx: Tx, read: KnownPlan): Opened {
       earlier = meetings
       return changes
     },
-    takeShifts: () => {
-      const before = starts
-      starts = startsOf(meetings)
-      return [...starts].flatMap(([meetingId, from]) => {
-        const minutes = from - (before.get(meetingId) ?? from)
-        return minutes === 0 ? [] : { meetingId, minutes }
-      })
+    takeEarlier: () => {
+      const before = taken
+      taken = meetings
+      return before
     },
   }
   return opened

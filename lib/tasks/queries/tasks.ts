@@ -5,12 +5,18 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { mayReadTasks } from "../policy"
 import { keyTaskGaps } from "../rules/key-tasks"
-import { peopleOfTask, worksOn } from "../rules/task"
+import { isCalledOff, peopleOfTask, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
 import { staffChoices } from "./staff"
 
 const iso = (column: string) =>
   Prisma.raw(`to_char("${column}" AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "${column}"`)
+
+/** Selects the tasks that somebody still has to do: neither finished nor `isCalledOff`. */
+export const STILL_TO_DO = {
+  status: { not: "DONE" },
+  meeting: { isNot: { cancelledAt: { not: null } } },
+} satisfies Prisma.TaskWhereInput
 
 type StoredTask = TaskRecord & { revision: number; doneBy: string }
 
@@ -46,9 +52,12 @@ export async function taskRecordsAgain(
 export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaLeadRow[]> =>
   (await tx.areaLead.findMany({ where: { eventId }, omit: { eventId: true } })) as AreaLeadRow[]
 
-/** The tasks of an event with names, and what their forms offer. Callers check permissions. */
+/**
+ * The tasks of an event with names, and what their forms offer. Those that are called off with their meeting are not among
+ * `tasks`, but in `calledOff`. Callers check permissions.
+ */
 export async function taskDesk(eventId: string) {
-  const [records, meetings, files] = await Promise.all([
+  const [records, rows, files] = await Promise.all([
     taskRecords(eventId),
     db().meeting.findMany({
       where: { eventId },
@@ -59,13 +68,15 @@ export async function taskDesk(eventId: string) {
   ])
   const { nameOf, staff, leaders } = await staffChoices(eventId, records.flatMap(peopleOfTask))
   const groups = new Map(leaders.map(({ id, groupName }) => [id, groupName]))
-  const titles = new Map(meetings.map(({ id, title }) => [id, title]))
+  const meetings = rows.map((meeting) => ({ ...meeting, cancelled: meeting.cancelledAt !== null }))
+  const meetingsById = new Map(meetings.map((meeting) => [meeting.id, meeting]))
+  const meetingOf = ({ meetingId }: TaskRecord) => meetingsById.get(meetingId ?? "")
   const filesOf = groupedBy(files, ({ taskId }) => taskId)
   const tasks = records.map(
     (task): TaskDto => ({
       ...task,
       eventId,
-      meetingTitle: titles.get(task.meetingId ?? "") ?? "",
+      meetingTitle: meetingOf(task)?.title ?? "",
       ownerName: nameOf(task.ownerId),
       ownerGroup: groups.get(task.ownerId ?? "") ?? "",
       backupName: nameOf(task.backupId),
@@ -74,16 +85,19 @@ export async function taskDesk(eventId: string) {
       files: filesOf.get(task.id) ?? [],
     }),
   )
-  const gaps = keyTaskGaps(
-    meetings.map((meeting) => ({ ...meeting, cancelled: meeting.cancelledAt !== null })),
-    tasks,
-  )
+  const gaps = keyTaskGaps(meetings, tasks)
   return {
-    tasks,
+    tasks: tasks.filter((task) => !isCalledOff(task, meetingOf(task))),
+    calledOff: tasks.filter((task) => isCalledOff(task, meetingOf(task))),
     staff,
     leaders,
     missing: gaps.filter(({ missing }) => missing).length,
-    meetings: meetings.map(({ id, title, startsAt }) => ({ id, title, startsAt: startsAt?.toISOString() ?? null })),
+    meetings: meetings.map(({ id, title, cancelled, startsAt }) => ({
+      id,
+      title,
+      cancelled,
+      startsAt: startsAt?.toISOString() ?? null,
+    })),
   }
 }
 

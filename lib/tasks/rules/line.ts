@@ -8,7 +8,12 @@ type Ground = {
   readonly now: Date
   readonly zone: Zone
   readonly staff: readonly { readonly id: string; readonly name: string }[]
-  readonly meetings: readonly { readonly id: string; readonly title: string; readonly startsAt: string | null }[]
+  readonly meetings: readonly {
+    readonly id: string
+    readonly title: string
+    readonly startsAt: string | null
+    readonly cancelled: boolean
+  }[]
 }
 /** The parts of a line that can have several readings. Values are ids, an ISO instant, or "" for none. */
 export type LinePart = "meeting" | "due" | "owner"
@@ -25,7 +30,8 @@ export type ReadLine = {
 const plainSigns = (line: string): string =>
   line.replace(/[０-９＠＃！]|(?<=[\d０-９])：/g, (sign) => sign.normalize("NFKC"))
 
-function meetingsCalled(words: string, { meetings }: Ground): string[] {
+function meetingsCalled(words: string, ground: Ground): string[] {
+  const meetings = ground.meetings.filter(({ cancelled }) => !cancelled)
   const exact = meetings.filter(({ title }) => title === words)
   return (exact.length > 0 ? exact : meetings.filter(({ title }) => title.includes(words))).map(({ id }) => id)
 }

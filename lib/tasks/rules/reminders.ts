@@ -9,7 +9,7 @@ import { isUnaccepted } from "./task"
 /** `mark` is kept with the task, so that nothing is said twice. */
 export type TaskReminder = {
   readonly to: string
-  readonly why: "given" | "moved" | "dueSoon" | "unaccepted" | "overdue"
+  readonly why: "given" | "moved" | "calledOff" | "restored" | "dueSoon" | "unaccepted" | "overdue"
   readonly mark: string
 }
 
@@ -20,10 +20,11 @@ const PRESSING = 2 * 3_600_000
 
 /**
  * Who is told what about a task now, the most pressing last. `told`: the marks of earlier reminders, with their times in
- * milliseconds. The owner always hears before the leading official does.
+ * milliseconds. The owner always hears before the leading official does. Of a task that is `calledOff` the owner hears only that,
+ * if they knew of it.
  */
 export function remindersFor(
-  task: TaskRecord,
+  task: TaskRecord & { readonly calledOff: boolean },
   told: Readonly<Record<string, number>>,
   { zone, settings }: Pick<EventHead, "zone" | "settings">,
   now: Date,
@@ -41,8 +42,12 @@ export function remindersFor(
   const [lastKnown] = Object.entries(told)
     .filter(([mark]) => mark.startsWith(`due ${given}`))
     .sort((a, b) => b[1] - a[1])
+  const off = `due ${given} off`
+  const knownOff = lastKnown?.[0] === off
+  if (task.calledOff) return !knownOff && (lastKnown || task.status === "ACCEPTED") ? [toOwner("calledOff", off)] : []
+  const current = `due ${given} ${dueAt}`
   const news =
-    lastKnown?.[0] === `due ${given} ${dueAt}` ? [] : [toOwner(lastKnown ? "moved" : "given", `due ${given} ${dueAt}`)]
+    lastKnown?.[0] === current ? [] : [toOwner(knownOff ? "restored" : lastKnown ? "moved" : "given", current)]
   const soon = left >= 0 && dueAt !== null && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1)
   const lapses = [
     ...(isUnaccepted(task, midnightOf(now, zone)) ? [toOwner("unaccepted", `unaccepted ${given}`)] : []),

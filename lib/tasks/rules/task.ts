@@ -14,6 +14,12 @@ export const peopleOfTask = (task: TaskRecord): string[] => [
   ...(task.leaderId ? [task.leaderId] : []),
 ]
 
+/** True for an unfinished task of a cancelled meeting. Nobody has to do it until the meeting is restored. */
+export const isCalledOff = (
+  { status }: Pick<TaskRecord, "status">,
+  meeting: { readonly cancelled: boolean } | undefined,
+): boolean => status !== "DONE" && meeting?.cancelled === true
+
 export const KEY_TASK_AREAS = {
   NOTICE: "notice",
   MATERIALS: "materials",

@@ -14,7 +14,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "../policy"
 import { taskRecords } from "../queries/tasks"
 import { remindersFor } from "../rules/reminders"
-import { dueText, peopleOfTask } from "../rules/task"
+import { dueText, isCalledOff, peopleOfTask } from "../rules/task"
 
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
@@ -27,13 +27,16 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
     select: { id: true, told: true, meeting: { select: { title: true, cancelledAt: true } } },
   })
   const state = new Map(
-    rows
-      .filter(({ meeting }) => !meeting?.cancelledAt)
-      .map(({ id, told, meeting }) => [id, { told: told as Told, meeting: meeting?.title }]),
+    rows.map((row) => [
+      row.id,
+      { told: row.told as Told, meeting: row.meeting?.title, cancelled: Boolean(row.meeting?.cancelledAt) },
+    ]),
   )
   const due = (await taskRecords(eventId, tx)).flatMap((task) => {
     const known = state.get(task.id)
-    return known ? remindersFor(task, known.told, event, now).map((reminder) => ({ ...reminder, ...known, task })) : []
+    if (!known) return []
+    const reminders = remindersFor({ ...task, calledOff: isCalledOff(task, known) }, known.told, event, now)
+    return reminders.map((reminder) => ({ ...reminder, ...known, task }))
   })
   if (due.length === 0) return 0
   const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])

@@ -6,7 +6,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { storable } from "@/lib/kernel/storable"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { placesWithTasks } from "../queries/tasks"
+import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
 import { workerIn } from "./worker"
@@ -54,14 +54,14 @@ export const acceptTask = (actor: Actor, ask: TaskAsk, now: Date) =>
     accept(status === "OPEN" ? { status: "ACCEPTED", acceptedAt: now } : null),
   )
 
-/** Accepts all tasks of an event that the actor owns. */
+/** Accepts all tasks of an event that the actor owns and still has to do. */
 export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const worker = await workerIn(tx, actor, eventId)
     if (!worker.ok) return worker
     const data = { status: "ACCEPTED", acceptedAt: now, revision: { increment: 1 } } as const
     const tasks = await tx.task.updateManyAndReturn({
-      where: { eventId, ownerId: worker.value.id, status: "OPEN" },
+      where: { ...STILL_TO_DO, eventId, ownerId: worker.value.id, status: "OPEN" },
       data,
     })
     await writeAudits(

@@ -7,9 +7,10 @@ const ground = {
   now: new Date(local("01-05T06:30")),
   zone: "Asia/Shanghai",
   staff: ["苏波", "陆翔", "王伟", "王伟"].map((name, at) => ({ id: `s${at}`, name })),
-  meetings: ["第一次全体会议（开幕）", "第二次全体会议"].map((title, at) => ({
+  meetings: ["第一次全体会议（开幕）", "第二次全体会议", "闭幕式"].map((title, at) => ({
     id: `m${at}`,
     title,
+    cancelled: title === "闭幕式",
     startsAt: local(`01-1${3 + at}T08:30`),
   })),
 }
@@ -39,6 +40,9 @@ test.each([
   expect(Object.values(answered.task)).toContain(options[1])
 })
 
-test.each(["2月30日 苏波 试音", "苏波 试音 @闭幕式", "苏波 试音 #餐桌"])("%s names what does not exist", (line) => {
-  expect(readTaskLine(line, ground).unknown).toHaveLength(1)
-})
+test.each(["2月30日 苏波 试音", "苏波 试音 @闭幕式", "苏波 试音 @宴会", "苏波 试音 #餐桌"])(
+  "%s names what does not exist or is cancelled",
+  (line) => {
+    expect(readTaskLine(line, ground).unknown).toHaveLength(1)
+  },
+)

@@ -3,17 +3,20 @@ import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { ownTasks } from "@/lib/tasks/queries/tasks"
+import { taskDesk } from "@/lib/tasks/queries/tasks"
+import { worksOn } from "@/lib/tasks/rules/task"
 
 /** A task stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15
 
-/** The deadlines of what somebody owns or helps with, as a calendar. Finished tasks leave it. */
+/** The deadlines of what somebody owns or helps with, as a calendar. Finished tasks leave it; those of a cancelled meeting are cancelled. */
 export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
   const delegate = await delegateByToken((await params).link, { polled: true })
   if (!delegate) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "tasks")
-  const entries = (await ownTasks(delegate.eventId, delegate.participationId)).flatMap((task): IcsEntry[] => {
+  const { tasks, calledOff } = await taskDesk(delegate.eventId)
+  const own = [...tasks, ...calledOff].filter((task) => worksOn(task, delegate.participationId))
+  const entries = own.flatMap((task): IcsEntry[] => {
     if (!task.dueAt || task.status === "DONE" || task.backupId === delegate.participationId) return []
     const end = new Date(task.dueAt)
     const times = { start: new Date(end.getTime() - MINUTES * 60_000), end, stamp: clock.now(), alarmMinutes: MINUTES }
@@ -26,7 +29,7 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
         place: task.meetingTitle,
         text: task.standard,
         kind: t(`areas.${task.area}`),
-        cancelled: false,
+        cancelled: calledOff.includes(task),
       },
     ]
   })
