@@ -2,7 +2,6 @@ import { z } from "zod"
 import { reportFormat } from "@/lib/documents/schema/report"
 import { idInput } from "@/lib/events/schema"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
-import { frozenFormat } from "@/lib/kernel/frozen"
 import { TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
 
 /** NOTICE 会议通知, MATERIALS 材料分发, NAME_CARDS 桌牌摆放: the key tasks of every plenary (handbook §0.1 no. 2). */
@@ -44,7 +43,7 @@ const details = z.object({
   position: z.number().int().min(0).max(1e6),
 })
 
-/** A task as rules see it, and as a step keeps it for undo: only add to it, with defaults. Instants are ISO texts in UTC. */
+/** A task as rules see it, and as an event file holds it: only add to it, with defaults. Instants are ISO texts in UTC. */
 export const taskRecord = z.object({
   ...basics.shape,
   ...details.shape,
@@ -59,7 +58,6 @@ export const taskRecord = z.object({
   doneAt: instant,
 })
 export type TaskRecord = z.output<typeof taskRecord>
-export const taskStepFormat = frozenFormat(z.object({ before: z.array(taskRecord), after: z.array(taskRecord) }))
 
 const taskFields = { ...basics.shape, ...details.partial().shape }
 export const createTaskAsk = z.object({ eventId: idInput, kind: z.enum(TASK_KINDS).default("OTHER"), ...taskFields })

@@ -1,7 +1,8 @@
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { laterEntry } from "@/lib/steps/queries/later"
-import { taskRecord, taskStepFormat } from "@/lib/tasks/schema"
+import { taskRecord } from "@/lib/tasks/schema"
+import { taskStepFormat } from "@/lib/tasks/schema/step"
 import { openTasks, writeTasks } from "@/lib/tasks/store/write"
 import type { Turn } from "./turn-types"
 

@@ -12,7 +12,8 @@ import { keepStep } from "@/lib/steps/store/keep"
 import { taskRecords } from "../queries/tasks"
 import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask, workersOf } from "../rules/task"
-import { type TaskRecord, taskRecord, taskStepFormat } from "../schema"
+import { type TaskRecord, taskRecord } from "../schema"
+import { taskStepFormat } from "../schema/step"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. */
 export type TaskChange = {
