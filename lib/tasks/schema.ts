@@ -2,7 +2,7 @@ import { z } from "zod"
 import { reportFormat } from "@/lib/documents/schema/report"
 import { idInput } from "@/lib/events/schema"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
-import { TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
+import { MOST_LEAD_MINUTES, TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
 
 /** NOTICE 会议通知, MATERIALS 材料分发, NAME_CARDS 桌牌摆放: the key tasks of every plenary (handbook §0.1 no. 2). */
 const TASK_KINDS = ["NOTICE", "MATERIALS", "NAME_CARDS", "OTHER"] as const
@@ -51,6 +51,8 @@ export const taskRecord = z.object({
   kind: z.enum(TASK_KINDS),
   /** Working days before its meeting or the event, from which the deadline is counted; negative: after it. */
   leadDays: z.number().int().min(-400).max(400).nullable(),
+  /** Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. */
+  leadMinutes: z.number().int().min(0).max(MOST_LEAD_MINUTES).nullable().default(null),
   status: z.enum(TASK_STATUSES),
   result: z.string(),
   assignedAt: instant,

@@ -1,3 +1,4 @@
+import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { workingDaysBefore } from "@/lib/office/rules/deadline"
 import { workingDay } from "@/lib/office/rules/working-day"
@@ -12,13 +13,82 @@ export const worksFor =
   (day: string): boolean =>
     (startsOn <= day && day <= endsOn) || workingDay(day, ownDays).works
 
-/** 倒排: the deadline so many working days before a meeting, or before the event; negative days count from its end. */
+/** Minutes since the epoch; null while the meeting has no time. */
+export type MeetingTimes = {
+  readonly id: string
+  readonly from: number | null
+  readonly to: number | null
+  readonly cancelled: boolean
+}
+/** What deadlines are counted from. */
+export type LeadGround = {
+  readonly event: Days
+  readonly ownDays: OfficeSettings["ownDays"]
+  readonly meetings: readonly MeetingTimes[]
+}
+/** As in `taskRecord` (lib/tasks/schema.ts). */
+export type LeadTime = {
+  readonly stage: "before" | "during" | "after"
+  readonly leadDays: number | null
+  readonly leadMinutes: number | null
+}
+type OfMeeting = LeadTime & { readonly meetingId: string | null }
+export type TaskDeadline = OfMeeting & { readonly dueAt: Date | null }
+
+/** The end of these meetings for what comes after them, else their start. Null when none has a time. */
+function anchorOf(stage: LeadTime["stage"], meetings: readonly MeetingTimes[]): number | null {
+  const times = meetings.flatMap(({ from, to }) => (stage === "after" ? to : from) ?? [])
+  return times.length === 0 ? null : stage === "after" ? Math.max(...times) : Math.min(...times)
+}
+
+/**
+ * 倒排: the deadline that a lead time gives. For the whole event, working days are counted from its first or last day, and minutes
+ * from the first or last meeting that takes place. Null without a lead time, or without a time to count from.
+ */
 export function leadDeadline(
-  days: number,
-  meetingStart: Date | null,
-  event: Days,
-  ownDays: OfficeSettings["ownDays"],
-): Date {
-  const day = meetingStart ? dayOf(meetingStart, event.zone) : days < 0 ? event.endsOn : event.startsOn
-  return workingDaysBefore(day, days, event.zone, worksFor(event, ownDays))
+  { meetingId, stage, leadDays, leadMinutes }: OfMeeting,
+  { event, ownDays, meetings }: LeadGround,
+): Date | null {
+  const own = meetings.filter(({ id, cancelled }) => (meetingId === null ? !cancelled : id === meetingId))
+  if (leadDays === null) {
+    const anchor = anchorOf(stage, own)
+    if (anchor === null || leadMinutes === null) return null
+    return fromMinutes(stage === "before" ? anchor - leadMinutes : anchor + leadMinutes)
+  }
+  const counted = (day: string) => workingDaysBefore(day, leadDays, event.zone, worksFor(event, ownDays))
+  if (meetingId === null) return counted(leadDays < 0 ? event.endsOn : event.startsOn)
+  const start = anchorOf("before", own)
+  return start === null ? null : counted(dayOf(fromMinutes(start), event.zone))
+}
+
+/** True when the deadline is counted, and not set by hand. */
+export const hasLeadTime = ({ leadDays, leadMinutes }: LeadTime): boolean => leadDays !== null || leadMinutes !== null
+
+function atSameDistance(
+  { meetingId, stage, dueAt }: TaskDeadline,
+  earlier: readonly MeetingTimes[],
+  later: readonly MeetingTimes[],
+): Date | null {
+  const [was = null, is = null] = [earlier, later].map((meetings) =>
+    anchorOf(
+      stage,
+      meetings.filter(({ id }) => id === meetingId),
+    ),
+  )
+  return dueAt && was !== null && is !== null ? new Date(dueAt.getTime() + (is - was) * 60_000) : null
+}
+
+/**
+ * The tasks that get another deadline when the meetings `earlier` become those of `ground`, each with its new one. Lead times are
+ * counted anew. A deadline set by hand keeps its distance from its meeting. Nothing moves while the meeting has no time.
+ */
+export function movedDeadlines<Task extends TaskDeadline>(
+  tasks: readonly Task[],
+  earlier: readonly MeetingTimes[],
+  ground: LeadGround,
+): (Task & { dueAt: Date })[] {
+  return tasks.flatMap((task) => {
+    const dueAt = hasLeadTime(task) ? leadDeadline(task, ground) : atSameDistance(task, earlier, ground.meetings)
+    return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
+  })
 }

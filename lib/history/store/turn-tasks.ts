@@ -1,3 +1,4 @@
+import { recountLeadTimes } from "@/lib/events/store/lead-times"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { laterEntry } from "@/lib/steps/queries/later"
@@ -24,5 +25,8 @@ export const turnTaskStep: Turn = async (tx, actor, step, redo, zone) => {
     put,
     drop: [...expected.keys()].filter((id) => !kept.has(id)),
   })
-  return written.ok ? accept({}) : written
+  if (!written.ok) return written
+  // Their meetings may have moved while they were deleted.
+  await recountLeadTimes(tx, open.value.event, { only: kept })
+  return accept({})
 }

@@ -1,11 +1,12 @@
 import { rearrangedWithoutRoom } from "@/lib/arrangement/queries/without-room"
+import { leadGroundOf, openDeadlinesOf } from "@/lib/events/queries/deadlines"
+import { movedDeadlines } from "@/lib/events/rules/lead-time"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { instantOf } from "@/lib/kernel/zoned"
 import { movedMeetings } from "@/lib/meetings/rules/moved"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/meetings/schema"
-import { openTasksOfMeetings } from "@/lib/occupancy/queries/dependents"
 import { conflictPlanOf } from "@/lib/occupancy/queries/plan"
 import { findConflicts } from "@/lib/occupancy/rules/conflicts"
 import { planWith } from "@/lib/occupancy/rules/move-effect"
@@ -15,6 +16,7 @@ import type { ConflictPlan } from "@/lib/occupancy/schema"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { scopeOfPart } from "@/lib/presence/rules/scope"
+import { isCalledOff } from "@/lib/tasks/rules/task"
 import { roomTitle } from "@/lib/venues/rules/room-title"
 import { touchedOf } from "../rules/touched"
 import type { ChangeAsk, WhatHappened } from "../schema"
@@ -57,27 +59,40 @@ export async function newPlaces(before: Before, ask: ChangeAsk, now: Date, tx: T
     const why = moved.why.get(meeting.id) ?? []
     return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(old), is: placeOf(meeting), why }]
   })
-  const later = places.flatMap(({ meetingId, was, is }) => (was.from === is.from ? [] : meetingId))
   const prepared = prepare(planWith(plan, moved.meetings))
   const known = new Set(findConflicts(plan).map(({ id }) => id))
   const arising = findConflicts(prepared.plan, prepared).filter(({ id }) => !known.has(id))
   const numbers = new Set(moved.meetings.flatMap(({ id }) => Array.from(prepared.peopleOf(id))))
   const { people } = indexRoster(before.participants)
-  const moving = (await openTasksOfMeetings(event.id, tx)).filter(
-    ({ meetingId, dueAt }) => dueAt && later.includes(meetingId),
-  )
   return {
     lines: {
       places,
       nowhere: moved.nowhere,
-      deadlines: moving.length,
-      deadlineOwners: [...new Set(moving.flatMap(({ owner }) => owner ?? []))],
+      ...(await deadlineLines(before, moved.meetings, tx)),
       halls: await hallLines(before, moved.meetings, tx),
       conflicts: arising.slice(0, LISTED).map((finding) => findingSentence(finding, prepared)),
     },
     told: [...numbers].flatMap((at) => people[at] ?? []),
     subject,
     meetings: moved.meetings,
+  }
+}
+
+/** How many deadlines move with these meetings, and whose they are. */
+async function deadlineLines({ event, participants }: Before, moved: readonly MeetingPlan[], tx: Tx) {
+  const ground = await leadGroundOf(event, tx)
+  const meetings = ground.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
+  const moving = movedDeadlines(await openDeadlinesOf(event.id, tx), ground.meetings, { ...ground, meetings }).filter(
+    ({ meetingId }) =>
+      !isCalledOff(
+        { status: "OPEN" },
+        meetings.find(({ id }) => id === meetingId),
+      ),
+  )
+  const owners = [...new Set(moving.map(({ ownerId }) => ownerId))]
+  return {
+    deadlines: moving.length,
+    deadlineOwners: owners.flatMap((ownerId) => participants.find(({ id }) => id === ownerId)?.name ?? []),
   }
 }
 

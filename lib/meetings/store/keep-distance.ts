@@ -15,14 +15,7 @@ export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: Ope
       where: { meetingId: { in: turned }, status: { not: "DONE" } },
       data: { revision: { increment: 1 } },
     })
-  const shifts = meetings.flatMap(({ id, from }) => {
-    const minutes = from === null ? 0 : from - (earlier.get(id)?.from ?? from)
-    return minutes === 0 ? [] : { id, minutes }
-  })
-  if (shifts.length === 0) return
-  await tx.$executeRaw`
-    UPDATE "Task" SET "dueAt" = "dueAt" + shift.minutes * interval '1 minute', revision = revision + 1
-    FROM unnest(${shifts.map(({ id }) => id)}::text[], ${shifts.map(({ minutes }) => minutes)}::int[]) AS shift(id, minutes)
-    WHERE "Task"."meetingId" = shift.id AND "Task".status <> 'DONE' AND "dueAt" IS NOT NULL AND "leadDays" IS NULL`
-  await recountLeadTimes(tx, event)
+  const retimed = meetings.some(({ id, from, to }) => earlier.get(id)?.from !== from || earlier.get(id)?.to !== to)
+  if (retimed || turned.length > 0 || meetings.length !== earlier.size)
+    await recountLeadTimes(tx, event, { earlier: [...earlier.values()] })
 }

@@ -16,10 +16,10 @@ async function publishedMeetings(eventId: string, tx: Tx = db()): Promise<Publis
 }
 
 /** The unfinished tasks of an event's meetings with the names of their owners, soonest first. Callers check permissions. */
-export const openTasksOfMeetings = (eventId: string, tx: Tx) => tx.$queryRaw<
-  { meetingId: string; title: string; dueAt: Date | null; owner: string | null }[]
+const openTasksOfMeetings = (eventId: string, tx: Tx) => tx.$queryRaw<
+  { meetingId: string; title: string; stage: string; owner: string | null }[]
 >`
-  SELECT "meetingId", title, "dueAt", (SELECT person.name FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
+  SELECT "meetingId", title, stage, (SELECT person.name FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
     WHERE place.id = task."ownerId") AS owner
   FROM "Task" task WHERE "eventId" = ${eventId} AND "meetingId" IS NOT NULL AND status <> 'DONE' ORDER BY "dueAt", id`
 
@@ -55,11 +55,13 @@ export async function dependentsOf(
   }
   for (const id of published?.meetingIds ?? []) put(id, () => ({ published: true }))
   for (const { id, meetingId } of plans) put(meetingId, () => ({ seats: seatsOf.get(id) ?? 0 }))
-  for (const { meetingId, title, owner } of tasks)
-    put(meetingId, (one) => ({
-      tasks: [...one.tasks, title],
-      owners: owner ? [...new Set(one.owners).add(owner)] : one.owners,
+  for (const { meetingId, title, stage, owner } of tasks) {
+    const key = stage === "after" ? "ownersAfter" : "owners"
+    put(meetingId, (known) => ({
+      tasks: [...known.tasks, title],
+      [key]: owner ? [...new Set(known[key]).add(owner)] : known[key],
     }))
+  }
   for (const { meetingId, _count } of notices) put(meetingId, () => ({ notices: _count }))
   for (const { meetingId, _count } of prints) put(meetingId, () => ({ prints: _count }))
   for (const { meetingId, roomId, startsAt, endsAt } of confirmations)

@@ -6,8 +6,9 @@ export type Dependents = {
   seats: number
   /** Titles of its unfinished tasks. */
   tasks: readonly string[]
-  /** The names of their owners. */
+  /** The names of the owners of those that follow its start, and of those that follow its end. */
   owners?: readonly string[]
+  ownersAfter?: readonly string[]
   /** Notices sent about it. */
   notices: number
   /** Printed cards, slips and sheets that show it. */
@@ -63,6 +64,7 @@ export function moveImpact(
     if (confirmed && (confirmed.roomId !== roomId || confirmed.from !== from || confirmed.to !== to)) sum.lapsing += 1
     tasks.push(...one.tasks)
     if (now?.from !== from) owners.push(...(one.owners ?? []))
+    if (now?.to !== to) owners.push(...(one.ownersAfter ?? []))
   }
   return { ...sum, tasks, owners: owners.length > 0 ? [...new Set(owners)] : undefined }
 }

@@ -26,7 +26,7 @@ export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonl
   const [row] = await tx.$queryRaw<{ tasks: string }[]>`
     ${PREPARED} SELECT coalesce(json_agg(task ORDER BY "dueAt", position, priority, id), '[]')::text AS tasks FROM (
       SELECT id, "meetingId", kind, title, standard, area, stage, proof, "ownerId", "backupId", "leaderId", "afterIds", "leadDays",
-        priority, position, status, result, revision, "doneBy", ${Prisma.join(["dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
+        "leadMinutes", priority, position, status, result, revision, "doneBy", ${Prisma.join(["dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
         coalesce(helpers.ids, '{}') AS "helperIds"
       FROM "Task" LEFT JOIN (
         SELECT "taskId", array_agg("participationId" ORDER BY "participationId") AS ids

@@ -1,6 +1,5 @@
 import { leadDeadline } from "@/lib/events/rules/lead-time"
 import type { EventHead } from "@/lib/events/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { MeetingPlan } from "@/lib/meetings/schema"
@@ -33,28 +32,6 @@ function meetingsFor({ scope }: TemplateItem, { meetings, only }: Ground): (Meet
   )
 }
 
-/** Null when there is no time to count from. */
-function deadlineOf(
-  { lead, stage }: TemplateItem,
-  meeting: MeetingPlan | null,
-  { event, ownDays, meetings }: Ground,
-): { due: Date; leadDays: number | null } | null {
-  const times = (meeting ? [meeting] : meetings).flatMap(({ from, to }) =>
-    from === null || to === null ? [] : [from, to],
-  )
-  if (times.length === 0 && (meeting || lead.unit === "minutes")) return null
-  const start = Math.min(...times)
-  if (lead.unit === "minutes")
-    return {
-      leadDays: null,
-      due: fromMinutes(
-        { before: start - lead.amount, during: start + lead.amount, after: Math.max(...times) + lead.amount }[stage],
-      ),
-    }
-  const leadDays = stage === "after" ? -lead.amount : lead.amount
-  return { leadDays, due: leadDeadline(leadDays, meeting && fromMinutes(start), event, ownDays) }
-}
-
 /**
  * The tasks of a template that the event lacks, scheduled back from their meetings. Meetings without a time get none, and
  * deadlines that have passed stay as they are; `notes` names both. Applying it again adds only what is missing.
@@ -71,17 +48,16 @@ export function tasksOfTemplate(
   for (const [position, item] of items.entries())
     for (const meeting of meetingsFor(item, ground)) {
       const meetingId = meeting?.id ?? null
-      const deadline = deadlineOf(item, meeting, ground)
+      const deadline = leadDeadline({ ...item, meetingId }, ground)
       if (!deadline) untimed.add((meeting ?? item).title)
       if (!deadline || known.has(identity(meetingId, item))) continue
-      const fields = pick(item, ["area", "title", "standard", "stage", "proof", "priority"])
+      const fields = pick(item, ["area", "title", "standard", "stage", "leadDays", "leadMinutes", "proof", "priority"])
       const task = {
         ...blankTask(ground.makeId(), item.kind),
         ...fields,
         meetingId,
         position,
-        dueAt: deadline.due.toISOString(),
-        leadDays: deadline.leadDays,
+        dueAt: deadline.toISOString(),
       }
       known.set(identity(meetingId, item), task)
       fresh.set(task, item)

@@ -1,3 +1,4 @@
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
 import { isPlenary } from "@/lib/meetings/schema/kinds"
 import { inOfficeHours } from "@/lib/office/rules/deadline"
@@ -14,13 +15,18 @@ const LEAD_MINUTES: Record<(typeof KEY_TASK_KINDS)[number], number> = {
 
 export type MeetingForTasks = { id: string; title: string; kind: string; startsAt: Date | null; cancelled: boolean }
 export type TaskForRules = { meetingId: string | null; kind: TaskKind; ownerId: string | null }
-export type PlannedTask = { meetingId: string; kind: (typeof KEY_TASK_KINDS)[number]; dueAt: Date | null }
+export type PlannedTask = {
+  meetingId: string
+  kind: (typeof KEY_TASK_KINDS)[number]
+  dueAt: Date | null
+  leadMinutes: number | null
+}
 
 /** The event's zone, and whether its office works on an ISO day. */
 export type Calendar = { readonly zone: Zone; readonly works: (day: string) => boolean }
 
 /**
- * The key tasks that plenaries still need, with their due time, which is in office hours. Returns nothing that exists
+ * The key tasks that plenaries still need, with their due time, which is in office hours, and its lead time. Returns nothing that exists
  * already.
  */
 export function missingKeyTasks(
@@ -32,13 +38,12 @@ export function missingKeyTasks(
   return meetings
     .filter((meeting) => isPlenary(meeting) && !meeting.cancelled)
     .flatMap((meeting) =>
-      KEY_TASK_KINDS.filter((kind) => !present.has(`${meeting.id}/${kind}`)).map((kind) => ({
-        meetingId: meeting.id,
-        kind,
-        dueAt:
-          meeting.startsAt &&
-          inOfficeHours(new Date(meeting.startsAt.getTime() - LEAD_MINUTES[kind] * 60_000), zone, works),
-      })),
+      KEY_TASK_KINDS.filter((kind) => !present.has(`${meeting.id}/${kind}`)).map((kind) => {
+        const { id: meetingId, startsAt } = meeting
+        if (!startsAt) return { meetingId, kind, dueAt: null, leadMinutes: null }
+        const dueAt = inOfficeHours(new Date(startsAt.getTime() - LEAD_MINUTES[kind] * 60_000), zone, works)
+        return { meetingId, kind, dueAt, leadMinutes: toMinutes(startsAt) - toMinutes(dueAt) }
+      }),
     )
 }
 

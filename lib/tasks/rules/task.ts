@@ -44,6 +44,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
   afterIds: [],
   dueAt: null,
   leadDays: null,
+  leadMinutes: null,
   priority: 2,
   position: 0,
   status: "OPEN",
@@ -55,7 +56,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
 
 /**
  * A task after a change; undefined fields stay. A new owner has to accept it, and is neither backup nor helper. A deadline set by
- * hand is no longer counted in working days.
+ * hand has no lead time any more.
  */
 export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: Date): TaskRecord {
   const next: TaskRecord = {
@@ -64,8 +65,8 @@ export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: 
   }
   if (next.ownerId !== task.ownerId && task.status !== "DONE")
     Object.assign(next, { status: "OPEN", acceptedAt: null, assignedAt: next.ownerId && now.toISOString() })
-  if (change.leadDays === undefined && (next.dueAt !== task.dueAt || next.meetingId !== task.meetingId))
-    next.leadDays = null
+  const byHand = next.dueAt !== task.dueAt || next.meetingId !== task.meetingId || next.stage !== task.stage
+  if (byHand) Object.assign(next, { leadDays: null, leadMinutes: null })
   if (next.backupId === next.ownerId) next.backupId = null
   return { ...next, helperIds: [...new Set(next.helperIds)].filter((id) => id !== next.ownerId).sort() }
 }

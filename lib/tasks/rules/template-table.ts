@@ -6,18 +6,27 @@ import { kindFromWords } from "@/lib/meetings/schema/kinds"
 import type { TaskKind, TaskRecord } from "../schema"
 import { AREA_WORDS } from "./area-words"
 import { circleAmong } from "./dependencies"
+import { leadTimeOf } from "./lead"
 
 /** The columns of a template, as an office keeps it in a workbook (docs/tasks.md). */
 export const TEMPLATE_COLUMNS = ["编号", "适用", "板块", "任务", "标准", "期限", "前置", "凭据", "优先级"] as const
 
 export type TemplateItem = Pick<
   TaskRecord,
-  "id" | "kind" | "area" | "title" | "standard" | "stage" | "proof" | "priority" | "afterIds"
+  | "id"
+  | "kind"
+  | "area"
+  | "title"
+  | "standard"
+  | "stage"
+  | "leadDays"
+  | "leadMinutes"
+  | "proof"
+  | "priority"
+  | "afterIds"
 > & {
   /** "event": once. "meeting": for each meeting. Else for each meeting of this kind. */
   readonly scope: string
-  /** Working days or minutes before the start, after the start, or after the end, as its stage says. */
-  readonly lead: { readonly amount: number; readonly unit: "days" | "minutes" }
 }
 
 const STAGES: Readonly<Record<string, TaskRecord["stage"]>> = { 会前: "before", 开会后: "during", 会后: "after" }
@@ -63,11 +72,13 @@ function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_COLUMNS
   if (!area) return "板块"
   if (title === "" || title.length > 200) return "任务"
   if (standard.length > 1000) return "标准"
-  if (!stage || (!unit && (stage === "during" || Number(amount) < 1 || Number(amount) > 250))) return "期限"
+  const lead =
+    stage &&
+    leadTimeOf({ stage, amount: Number(amount), unit: unit ? (unit === "小时" ? "hours" : "minutes") : "days" })
+  if (!lead) return "期限"
   if (afterIds.length > 50) return "前置"
   if (!proof) return "凭据"
   if (!priority) return "优先级"
-  const lead = { amount: Number(amount) * (unit === "小时" ? 60 : 1), unit: unit ? "minutes" : "days" } as const
   return {
     id,
     scope: wordIn(SCOPES, applies) ?? kindFromWords(applies),
@@ -75,10 +86,9 @@ function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_COLUMNS
     area,
     title,
     standard,
-    stage,
     proof,
     priority,
-    lead,
+    ...lead,
     afterIds,
   }
 }

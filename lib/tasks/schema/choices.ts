@@ -5,3 +5,5 @@ export const TASK_STAGES = ["before", "during", "after"] as const
 export const TASK_PROOFS = ["words", "tick", "number", "photo"] as const
 /** The time of a deadline for which only a day is given. */
 export const USUAL_DUE_TIME = "18:00"
+/** The longest lead time that is not counted in working days: a year. */
+export const MOST_LEAD_MINUTES = 366 * 24 * 60

@@ -33,6 +33,7 @@ const taskV1 = z.object({
   afterIds: z.array(z.string()),
   dueAt: perhaps,
   leadDays: z.number().nullable(),
+  leadMinutes: z.number().nullable().default(null),
   priority: z.number(),
   position: z.number(),
   status: z.enum(["OPEN", "ACCEPTED", "DONE"]),

@@ -142,13 +142,14 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateAsk & {
     const meetings = (await meetingPlansOf(eventId, tx)).map((meeting) => ({ ...meeting, ...heldOf(meeting) }))
     const leads = await areaLeadsOf(eventId, tx)
     const calendar = { zone: event.zone, works: worksFor(event, (await officeSettingsOf(tx)).ownDays) }
-    const put = missingKeyTasks(meetings, tasks, calendar).map(({ meetingId, kind, dueAt }) =>
+    const put = missingKeyTasks(meetings, tasks, calendar).map(({ meetingId, kind, dueAt, leadMinutes }) =>
       withAreaLead(
         {
           ...blankTask(newId(), kind),
           meetingId,
           title: titles[kind] ?? kind,
           dueAt: dueAt?.toISOString() ?? null,
+          leadMinutes,
           priority: 1,
         },
         leads,

@@ -1,5 +1,6 @@
 import { linkTokensFor } from "@/lib/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/audit/store"
+import { recountLeadTimes } from "@/lib/events/store/lead-times"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -38,6 +39,7 @@ const step = (
       where: { id },
       data: { ...next.value, revision: { increment: 1 } },
     })
+    if (task.status === "DONE") await recountLeadTimes(tx, worker.value.event, { only: new Set([id]) })
     await writeAudit(tx, actor, {
       eventId,
       action,
@@ -97,7 +99,7 @@ export async function finishTask(
   })
 }
 
-/** Reopens a finished task. Its result stays in the audit log. */
+/** Reopens a finished task. A lead time is counted anew. Its result stays in the audit log. */
 export const reopenTask = (actor: Actor, ask: TaskAsk) =>
   step("task.reopen", actor, ask, async () => accept({ status: "OPEN", doneAt: null, doneBy: "", acceptedAt: null }))
 

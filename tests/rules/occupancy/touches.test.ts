@@ -8,12 +8,15 @@ const before = (id: string): MeetingPlan | undefined => (id === "a" ? NOW : unde
 const later = { ...NOW, from: 570, to: 630 }
 const elsewhere = { ...NOW, roomId: "s" }
 const seated = { ...NOTHING, seats: 40 }
+const owned = { ...NOTHING, owners: ["苏波"], ownersAfter: ["郭勇"] }
 const confirmed = { ...NOTHING, confirmed: { roomId: "r", from: 540, to: 600 } }
 
 describe("what a move touches", () => {
   it.each([
     ["nothing hangs on it", {}, later, {}, true],
     ["tasks move along", { a: { ...NOTHING, tasks: ["布局"] } }, later, { tasks: ["布局"] }, true],
+    ["deadlines follow the start and the end", { a: owned }, later, { owners: ["苏波", "郭勇"] }, true],
+    ["only what comes after it follows the end", { a: owned }, { ...NOW, to: 630 }, { owners: ["郭勇"] }, true],
     ["seats stay good at another time", { a: seated }, later, { seats: 40, otherRoom: false }, true],
     ["seats are lost in another room", { a: seated }, elsewhere, { seats: 40, otherRoom: true }, false],
     ["it is published", { a: { ...NOTHING, published: true } }, later, { published: 1 }, false],

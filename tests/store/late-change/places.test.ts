@@ -96,6 +96,31 @@ describe("a meeting at another time", () => {
     accepted(await undo(changeId))
     expect(await meeting(opening)).toEqual(before)
   })
+  it("counts beforehand the deadlines that move, also those of the whole event", async () => {
+    const { opening, eventId } = late.session
+    await db().task.deleteMany({ where: { eventId } })
+    const task = { eventId, kind: "OTHER", meetingId: opening, dueAt: at("2027-01-12", "17:30") }
+    await db().task.createMany({
+      data: [
+        { ...task, title: "取钥匙", leadDays: 1 },
+        { ...task, title: "试音" },
+        {
+          ...task,
+          title: "汇总",
+          meetingId: null,
+          stage: "during",
+          leadMinutes: 180,
+          dueAt: at("2027-01-13", "11:30"),
+        },
+        { ...task, title: "订车", meetingId: null },
+      ],
+    })
+    const ask = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
+    expect((await late.desk(ask)).lines.deadlines).toBe(2)
+    accepted(await late.confirm(ask))
+    const moved = await db().task.findMany({ where: { eventId, revision: { gt: 0 } } })
+    expect(moved.map(({ title }) => title).sort()).toEqual(["汇总", "试音"])
+  })
   it("says what it would collide with", async () => {
     const ask = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "14:00" })
     expect((await late.desk(ask)).lines.conflicts.length).toBeGreaterThan(0)

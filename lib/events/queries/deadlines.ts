@@ -1,0 +1,29 @@
+import { toMinutes } from "@/lib/kernel/interval"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import type { LeadGround, TaskDeadline } from "../rules/lead-time"
+import type { EventHead } from "../schema"
+
+export type EventDays = Pick<EventHead, "id" | "startsOn" | "endsOn" | "zone">
+
+/** What the deadlines of an event are counted from, as it is stored. Callers check permissions. */
+export async function leadGroundOf({ id: eventId, startsOn, endsOn, zone }: EventDays, tx: Tx): Promise<LeadGround> {
+  const rows = await tx.meeting.findMany({
+    where: { eventId },
+    select: { id: true, startsAt: true, endsAt: true, cancelledAt: true },
+  })
+  const meetings = rows.map(({ id, startsAt, endsAt, cancelledAt }) => ({
+    id,
+    from: startsAt && toMinutes(startsAt),
+    to: endsAt && toMinutes(endsAt),
+    cancelled: cancelledAt !== null,
+  }))
+  return { event: { startsOn, endsOn, zone }, ownDays: (await officeSettingsOf(tx)).ownDays, meetings }
+}
+
+/** The deadlines of an event's unfinished tasks, soonest first. Callers check permissions. */
+export const openDeadlinesOf = (eventId: string, tx: Tx) => tx.$queryRaw<
+  (TaskDeadline & { id: string; ownerId: string | null })[]
+>`
+  SELECT id, "ownerId", "meetingId", stage, "leadDays", "leadMinutes", "dueAt" FROM "Task"
+  WHERE "eventId" = ${eventId} AND status <> 'DONE' ORDER BY "dueAt", id`
