@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
+import { spokenLead } from "@/lib/tasks/rules/lead"
 import { type LinePart, readTaskLine } from "@/lib/tasks/rules/line"
 import { dueText } from "@/lib/tasks/rules/task"
 import type { TaskScene } from "./types"
@@ -41,9 +42,11 @@ export function QuickAdd({ scene }: { scene: TaskScene }) {
     setChosen({ ...chosen, [part]: value })
     form.current?.querySelector("input")?.focus()
   }
+  const lead = spokenLead(task)
   const understood = [
     words.owner(task.ownerId),
     task.helperIds.length > 0 && t("helpersAre", { names: list(task.helperIds.map(words.owner)) }),
+    lead && t("leadTime.spoken", lead),
     words.due(task.dueAt),
     words.meeting(task.meetingId),
     t(`areas.${task.area}`),

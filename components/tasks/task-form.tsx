@@ -6,17 +6,19 @@ import type { z } from "zod"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
-import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
-import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
+import { instantOf } from "@/lib/kernel/zoned"
+import { leadTimeOf } from "@/lib/tasks/rules/lead"
 import { blankTask } from "@/lib/tasks/rules/task"
 import type { createTaskAsk, TaskDto, TaskRecord } from "@/lib/tasks/schema"
-import { TASK_PROOFS, TASK_STAGES, USUAL_DUE_TIME } from "@/lib/tasks/schema/choices"
+import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/tasks/schema/choices"
+import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
 import { OwnerSelect } from "./owner-select"
 import type { TaskScene } from "./types"
 
-type Typed = Omit<z.input<typeof createTaskAsk>, "dueAt" | "priority"> & { day: string; time: string; priority: string }
+type Typed = Omit<z.input<typeof createTaskAsk>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
 
 function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
   return (
@@ -35,9 +37,6 @@ function KindFields({ given }: { given: TaskRecord }) {
     <FieldGroup>
       <SelectField name="area" label={t("fields.area")} defaultValue={given.area}>
         {optionsFor(WORK_AREAS, (one) => t(`areas.${one}`))}
-      </SelectField>
-      <SelectField name="stage" label={t("fields.stage")} defaultValue={given.stage}>
-        {optionsFor(TASK_STAGES, (one) => t(`stages.${one}`))}
       </SelectField>
       <SelectField name="proof" label={t("fields.proof")} defaultValue={given.proof}>
         {optionsFor(TASK_PROOFS, (one) => t(`proofs.${one}`))}
@@ -62,15 +61,18 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
   const t = useTranslations("tasks")
   const { eventId, zone, staff, leaders, tasks, calledOff, actions } = scene
   const given = task ?? blankTask("")
-  const due = given.dueAt ? new Date(given.dueAt) : null
-  const meetings = scene.meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
   const others = [...tasks, ...calledOff.filter(({ id }) => given.afterIds.includes(id))]
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
-  const save = ({ day, time, ...typed }: Typed) => {
+  const save = ({ counting, day = "", time, amount = 0, ...typed }: Typed) => {
+    const lead =
+      counting === "date"
+        ? { leadDays: null, leadMinutes: null }
+        : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
     const ask = {
       ...typed,
+      ...lead,
       priority: Number(typed.priority),
       dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
     }
@@ -129,28 +131,8 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
             staff={leaders}
             defaultValue={given.leaderId ?? ""}
           />
-          <SelectField name="meetingId" label={t("fields.meeting")} defaultValue={given.meetingId ?? ""}>
-            <option value="">{t("wholeEvent")}</option>
-            {namedOptions(meetings.map(({ id, title }) => ({ id, name: title })))}
-          </SelectField>
-          <TextField
-            name="day"
-            type="date"
-            label={t("fields.dueDay")}
-            hint={
-              given.leadDays === null
-                ? null
-                : t("fields.leadHint", { days: Math.abs(given.leadDays), stage: t(`stages.${given.stage}`) })
-            }
-            defaultValue={due ? dayOf(due, zone) : ""}
-          />
-          <TextField
-            name="time"
-            type="time"
-            label={t("fields.dueTime")}
-            defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME}
-          />
         </FieldGroup>
+        <DeadlineFields scene={scene} given={given} />
         <KindFields given={given} />
         <Folded title={t("fields.helpers")} count={given.helperIds.length}>
           <TickGroups

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import type { TurnAction } from "@/components/history/use-history"
+import type { LeadGround } from "@/lib/events/rules/lead-time"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { taskDesk } from "@/lib/tasks/queries/tasks"
 import type {
@@ -38,6 +39,7 @@ type TaskActions = WorkActions & {
 export type TaskScene = Awaited<ReturnType<typeof taskDesk>> & {
   eventId: string
   zone: string
+  leadGround: LeadGround
   now: Date
   editable: boolean
   actions: TaskActions

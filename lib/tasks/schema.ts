@@ -43,16 +43,19 @@ const details = z.object({
   position: z.number().int().min(0).max(1e6),
 })
 
+/** Working days before its meeting or the event, from which the deadline is counted; negative: after it. */
+const leadDays = z.number().int().min(-400).max(400).nullable()
+/** Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. */
+const leadMinutes = z.number().int().min(0).max(MOST_LEAD_MINUTES).nullable()
+
 /** A task as rules see it, and as an event file holds it: only add to it, with defaults. Instants are ISO texts in UTC. */
 export const taskRecord = z.object({
   ...basics.shape,
   ...details.shape,
   id: idInput,
   kind: z.enum(TASK_KINDS),
-  /** Working days before its meeting or the event, from which the deadline is counted; negative: after it. */
-  leadDays: z.number().int().min(-400).max(400).nullable(),
-  /** Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. */
-  leadMinutes: z.number().int().min(0).max(MOST_LEAD_MINUTES).nullable().default(null),
+  leadDays,
+  leadMinutes: leadMinutes.default(null),
   status: z.enum(TASK_STATUSES),
   result: z.string(),
   assignedAt: instant,
@@ -61,7 +64,8 @@ export const taskRecord = z.object({
 })
 export type TaskRecord = z.output<typeof taskRecord>
 
-const taskFields = { ...basics.shape, ...details.partial().shape }
+/** With a lead time the deadline is counted, whatever `dueAt` says. */
+const taskFields = { ...basics.shape, ...details.extend({ leadDays, leadMinutes }).partial().shape }
 export const createTaskAsk = z.object({ eventId: idInput, kind: z.enum(TASK_KINDS).default("OTHER"), ...taskFields })
 export type CreateTaskAsk = z.output<typeof createTaskAsk>
 

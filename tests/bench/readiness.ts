@@ -5,6 +5,7 @@ import { findingStream, forgetFindings } from "@/lib/checks/queries/stream"
 import { exportEvent } from "@/lib/event-file/store/export"
 import { uploadEvent } from "@/lib/event-file/store/import"
 import { type EventAccess, eventFor } from "@/lib/events/queries/access"
+import { leadGroundOf } from "@/lib/events/queries/deadlines"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -59,8 +60,9 @@ async function inStore(actor: UserActor) {
   const ground = {
     now: NOW,
     zone: event.zone,
+    leadGround: await leadGroundOf(event),
     staff,
-    meetings: meetings.map(({ id, title }) => ({ id, title, startsAt: null, cancelled: false })),
+    meetings: meetings.map(({ id, title }) => ({ id, title, cancelled: false })),
   }
   const parsed = warm(
     () => "明天下午3点前 钱春 摆好桌牌 @全体会议",

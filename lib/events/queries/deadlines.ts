@@ -1,13 +1,16 @@
 import { toMinutes } from "@/lib/kernel/interval"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import type { LeadGround, TaskDeadline } from "../rules/lead-time"
 import type { EventHead } from "../schema"
 
 export type EventDays = Pick<EventHead, "id" | "startsOn" | "endsOn" | "zone">
 
 /** What the deadlines of an event are counted from, as it is stored. Callers check permissions. */
-export async function leadGroundOf({ id: eventId, startsOn, endsOn, zone }: EventDays, tx: Tx): Promise<LeadGround> {
+export async function leadGroundOf(
+  { id: eventId, startsOn, endsOn, zone }: EventDays,
+  tx: Tx = db(),
+): Promise<LeadGround> {
   const rows = await tx.meeting.findMany({
     where: { eventId },
     select: { id: true, startsAt: true, endsAt: true, cancelledAt: true },

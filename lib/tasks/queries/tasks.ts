@@ -92,12 +92,7 @@ export async function taskDesk(eventId: string) {
     staff,
     leaders,
     missing: gaps.filter(({ missing }) => missing).length,
-    meetings: meetings.map(({ id, title, cancelled, startsAt }) => ({
-      id,
-      title,
-      cancelled,
-      startsAt: startsAt?.toISOString() ?? null,
-    })),
+    meetings: meetings.map(({ id, title, cancelled }) => ({ id, title, cancelled })),
   }
 }
 

@@ -8,13 +8,23 @@ export type SpokenLead = {
   readonly unit: "days" | "hours" | "minutes"
 }
 
-const MOST_WORKING_DAYS = 250
+/** The most of each unit: about a year. */
+export const MOST_LEAD = { days: 250, hours: MOST_LEAD_MINUTES / 60, minutes: MOST_LEAD_MINUTES } as const
 
 /** The lead time that is meant. Null for more than a year, for parts of a working day or a minute, and for days during a meeting. */
 export function leadTimeOf({ stage, amount, unit }: SpokenLead): LeadTime | null {
   const count = unit === "hours" ? amount * 60 : amount
-  if (!Number.isInteger(count) || count < 0) return null
-  if (unit !== "days") return count > MOST_LEAD_MINUTES ? null : { stage, leadDays: null, leadMinutes: count }
-  if (stage === "during" || count < 1 || count > MOST_WORKING_DAYS) return null
+  if (!Number.isInteger(count) || count < 0 || amount > MOST_LEAD[unit]) return null
+  if (unit !== "days") return { stage, leadDays: null, leadMinutes: count }
+  if (stage === "during" || count < 1) return null
   return { stage, leadDays: stage === "after" ? -count : count, leadMinutes: null }
+}
+
+/** How a lead time is said, in hours where they are whole. Null for a deadline set by hand. */
+export function spokenLead({ stage, leadDays, leadMinutes }: LeadTime): SpokenLead | null {
+  if (leadDays !== null) return { stage: leadDays < 0 ? "after" : "before", amount: Math.abs(leadDays), unit: "days" }
+  if (leadMinutes === null) return null
+  return leadMinutes > 0 && leadMinutes % 60 === 0
+    ? { stage, amount: leadMinutes / 60, unit: "hours" }
+    : { stage, amount: leadMinutes, unit: "minutes" }
 }

@@ -1,8 +1,10 @@
+import type { LeadTime } from "@/lib/events/rules/lead-time"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { dayAfter, nearestDay, realDay, weekdayOf } from "@/lib/kernel/when/days"
 import { dayOf, instantOf, minuteOfDay, type Zone } from "@/lib/kernel/zoned"
 import { USUAL_DUE_TIME } from "../schema/choices"
+import { leadTimeOf } from "./lead"
 
 const N = "[\\d零〇一二两三四五六七八九十]{1,3}"
 const DAY_WORDS = [
@@ -16,11 +18,14 @@ const DAY_WORDS = [
 const HALF = "(?<half>上午|早上|早晨|凌晨|中午|下午|傍晚|晚上|下班|(?<=[今明])[早晚])"
 const CLOCK = `(?<hour>${N})(?::(?<digits>\\d\\d)|[点时](?!意见|要求|建议)钟?(?:(?<part>半|一刻|三刻)|(?<minute>${N})分|(?<bare>\\d\\d))?)`
 const WHEN = new RegExp(`(?<![\\d第])(?:(?:${DAY_WORDS}) ?)?(?:${HALF} ?)?(?:${CLOCK})?`, "gu")
-const BEFORE_MEETING = new RegExp(`会前(?<amount>半|${N})个?(?<unit>分钟|小时|天)`, "u")
+const LEAD = new RegExp(
+  `(?<stage>[开散]?会议?[前后]) ?(?=半|${N})(?<amount>\\d+(?:\\.\\d+)?|${N})? ?个?(?<andHalf>半)?个?(?<unit>工作日|分钟|小时|天|周)(?:[之以]?内)?`,
+  "u",
+)
 
 type Parts = Partial<Record<string, string>>
 const figure = (text = "0"): number =>
-  Number(/^\d+$/.test(text) ? text : (numberOf(text.replace("两", "二")) ?? Number.NaN))
+  Number(/^[\d.]+$/.test(text) ? text : (numberOf(text.replace("两", "二")) ?? Number.NaN))
 
 function daysMeant(
   { near, week, weekday, iso, only, ahead, ...written }: Parts,
@@ -80,18 +85,7 @@ function timesMeant({ half = "", hour, digits, part, minute, bare }: Parts): str
 export type TimeInLine = { readonly text: string; readonly instants: readonly Date[] }
 
 /** The deadlines that a line of Chinese names. Where some end with 前, only those are deadlines. */
-export function timesInLine(line: string, now: Date, zone: Zone, meetingStart: Date | null): TimeInLine[] {
-  const before = BEFORE_MEETING.exec(line)
-  if (before) {
-    const { amount, unit } = before.groups as Parts
-    const minutes = (amount === "半" ? 0.5 : figure(amount)) * (unit === "天" ? DAY : unit === "小时" ? 60 : 1)
-    return [
-      {
-        text: before[0],
-        instants: meetingStart && minutes > 0 ? [new Date(meetingStart.getTime() - minutes * 60_000)] : [],
-      },
-    ]
-  }
+export function timesInLine(line: string, now: Date, zone: Zone): TimeInLine[] {
   const found = [...line.matchAll(WHEN)]
     .filter(([text]) => text !== "")
     .map(({ 0: text, index, groups = {} }) => {
@@ -104,4 +98,21 @@ export function timesInLine(line: string, now: Date, zone: Zone, meetingStart: D
     })
   const marked = found.filter(({ text }) => text.endsWith("前"))
   return marked.length > 0 ? marked : found
+}
+
+const MINUTES_IN: Partial<Record<string, number>> = { 分钟: 1, 小时: 60, 天: DAY, 周: 7 * DAY }
+
+/**
+ * The lead time that a line names, such as 会前3个工作日, 开会后10分钟 or 会后半小时, with its words. `lead` is null when there is no such
+ * lead time. Null when the line names none.
+ */
+export function leadInLine(line: string): { text: string; lead: LeadTime | null } | null {
+  const found = LEAD.exec(line)
+  if (!found) return null
+  const { stage: words = "", amount, andHalf, unit = "" } = found.groups as Parts
+  const stage = words.endsWith("前") ? "before" : words.startsWith("开") ? "during" : "after"
+  const minutes = MINUTES_IN[unit]
+  const count = figure(amount) + (andHalf ? 0.5 : 0)
+  const lead = leadTimeOf({ stage, amount: count * (minutes ?? 1), unit: minutes ? "minutes" : "days" })
+  return { text: found[0], lead }
 }

@@ -1,17 +1,18 @@
+import { type LeadGround, type LeadTime, leadDeadline } from "@/lib/events/rules/lead-time"
 import type { Zone } from "@/lib/kernel/zoned"
 import { splitAnnotation } from "@/lib/names/rules/normalise"
 import type { TaskRecord } from "../schema"
 import { AREA_WORDS, areaOfTitle } from "./area-words"
-import { timesInLine } from "./line-time"
+import { leadInLine, timesInLine } from "./line-time"
 
 type Ground = {
   readonly now: Date
   readonly zone: Zone
+  readonly leadGround: LeadGround
   readonly staff: readonly { readonly id: string; readonly name: string }[]
   readonly meetings: readonly {
     readonly id: string
     readonly title: string
-    readonly startsAt: string | null
     readonly cancelled: boolean
   }[]
 }
@@ -19,12 +20,15 @@ type Ground = {
 export type LinePart = "meeting" | "due" | "owner"
 
 export type ReadLine = {
-  readonly task: Pick<TaskRecord, "title" | "meetingId" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area">
+  readonly task: Pick<TaskRecord, "title" | "meetingId" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area"> &
+    LeadTime
   /** What has to be chosen before the task is saved. */
   readonly questions: readonly { readonly part: LinePart; readonly options: readonly string[] }[]
   /** Words that name a meeting, a time or an area that does not exist. */
   readonly unknown: readonly string[]
 }
+
+const NO_LEAD: LeadTime = { stage: "before", leadDays: null, leadMinutes: null }
 
 /** Full-width digits and signs as the patterns expect them. Other punctuation stays as it was typed. */
 const plainSigns = (line: string): string =>
@@ -87,14 +91,13 @@ export function readTaskLine(typed: string, ground: Ground, chosen: Partial<Reco
     ),
   )
   const urgent = take(/(!+|(?<!\S)紧急(?!\S))/g).length > 0
-  const start = ground.meetings.find(({ id }) => id === meetingId)?.startsAt
-  const times = timesInLine(line, ground.now, ground.zone, start ? new Date(start) : null)
-  const dueAt = settle(
-    "due",
-    times.flatMap(({ text, instants }) => known(text, instants).map((at) => at.toISOString())),
-  )
-  const said = times.find(({ instants }) => instants.some((at) => at.toISOString() === dueAt)) ?? times[0]
-  if (said) line = line.replace(said.text, " ")
+  const counted = leadInLine(line)
+  const [lead = NO_LEAD] = counted ? known(counted.text, counted.lead ? [counted.lead] : []) : []
+  const times = counted ? [] : timesInLine(line, ground.now, ground.zone)
+  const readings = times.flatMap(({ text, instants }) => known(text, instants).map((at) => at.toISOString()))
+  const dueAt = leadDeadline({ ...lead, meetingId }, ground.leadGround)?.toISOString() ?? settle("due", readings)
+  const due = counted ?? times.find(({ instants }) => instants.some((at) => at.toISOString() === dueAt)) ?? times[0]
+  if (due) line = line.replace(due.text, " ")
 
   const named = staffIn(line, ground)
   const doers = named.filter(({ alone }) => alone)
@@ -115,6 +118,7 @@ export function readTaskLine(typed: string, ground: Ground, chosen: Partial<Reco
       title,
       meetingId,
       dueAt,
+      ...lead,
       ownerId,
       helperIds,
       priority: urgent ? 1 : 2,

@@ -56,7 +56,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
 
 /**
  * A task after a change; undefined fields stay. A new owner has to accept it, and is neither backup nor helper. A deadline set by
- * hand has no lead time any more.
+ * hand has no lead time any more, unless the change gives one.
  */
 export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: Date): TaskRecord {
   const next: TaskRecord = {
@@ -66,7 +66,9 @@ export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: 
   if (next.ownerId !== task.ownerId && task.status !== "DONE")
     Object.assign(next, { status: "OPEN", acceptedAt: null, assignedAt: next.ownerId && now.toISOString() })
   const byHand = next.dueAt !== task.dueAt || next.meetingId !== task.meetingId || next.stage !== task.stage
-  if (byHand) Object.assign(next, { leadDays: null, leadMinutes: null })
+  const { leadDays = null, leadMinutes = null } = change
+  if (byHand || change.leadDays !== undefined || change.leadMinutes !== undefined)
+    Object.assign(next, { leadDays, leadMinutes: leadDays === null ? leadMinutes : null })
   if (next.backupId === next.ownerId) next.backupId = null
   return { ...next, helperIds: [...new Set(next.helperIds)].filter((id) => id !== next.ownerId).sort() }
 }

@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/audit/store"
-import { worksFor } from "@/lib/events/rules/lead-time"
+import { leadGroundOf } from "@/lib/events/queries/deadlines"
+import { hasLeadTime, leadDeadline, worksFor } from "@/lib/events/rules/lead-time"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { daysLater } from "@/lib/kernel/zoned"
@@ -33,10 +34,16 @@ function tasksAmong({ tasks }: OpenTasks, ids: readonly string[]) {
   return found.length === wanted.size ? found : null
 }
 
+/** An unfinished task with the deadline that its lead time gives: none while its meeting has no time. */
+async function counted({ tx, event }: OpenTasks, task: TaskRecord): Promise<TaskRecord> {
+  if (task.status === "DONE" || !hasLeadTime(task)) return task
+  return { ...task, dueAt: leadDeadline(task, await leadGroundOf(event, tx))?.toISOString() ?? null }
+}
+
 /** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */
 export const createTask = (actor: Actor, { eventId, ...fields }: CreateTaskAsk) =>
   planTasks(actor, eventId, "task.create", async (open) => {
-    const task = changedTask(blankTask(newId(), fields.kind), fields, open.now)
+    const task = await counted(open, changedTask(blankTask(newId(), fields.kind), fields, open.now))
     return tasksAmong(open, task.afterIds) ? accept({ put: [task], told: { id: task.id } }) : NO_SUCH_TASK
   })
 
@@ -46,7 +53,7 @@ export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields 
     const [task] = tasksAmong(open, [taskId]) ?? []
     if (!task || !tasksAmong(open, fields.afterIds ?? [])) return NO_SUCH_TASK
     return task.revision === revision
-      ? accept({ put: [changedTask(task, fields, open.now)] })
+      ? accept({ put: [await counted(open, changedTask(task, fields, open.now))] })
       : refuse({ code: "changed_meanwhile" })
   })
 

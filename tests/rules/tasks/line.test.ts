@@ -6,12 +6,19 @@ const local = (text: string) => new Date(`2027-${text}+08:00`).toISOString()
 const ground = {
   now: new Date(local("01-05T06:30")),
   zone: "Asia/Shanghai",
+  leadGround: {
+    event: { startsOn: "2027-01-12", endsOn: "2027-01-15", zone: "Asia/Shanghai" },
+    ownDays: {},
+    meetings: [0, 1].map((at) => {
+      const from = Date.parse(local(`01-1${3 + at}T08:30`)) / 60_000
+      return { id: `m${at}`, from, to: from + 120, cancelled: false }
+    }),
+  },
   staff: ["苏波", "陆翔", "王伟", "王伟"].map((name, at) => ({ id: `s${at}`, name })),
-  meetings: ["第一次全体会议（开幕）", "第二次全体会议", "闭幕式"].map((title, at) => ({
+  meetings: ["第一次全体会议（开幕）", "第二次全体会议", "闭幕式", "座谈会"].map((title, at) => ({
     id: `m${at}`,
     title,
     cancelled: title === "闭幕式",
-    startsAt: local(`01-1${3 + at}T08:30`),
   })),
 }
 
@@ -46,3 +53,34 @@ test.each(["2月30日 苏波 试音", "苏波 试音 @闭幕式", "苏波 试音
     expect(readTaskLine(line, ground).unknown).toHaveLength(1)
   },
 )
+
+test.each([
+  ["会前3个工作日 @第一次", "before", 3, null, "01-08T17:30"],
+  ["会前两个工作日", "before", 2, null, "01-08T17:30"],
+  ["会后２个工作日内 @第二次", "after", -2, null, "01-18T17:30"],
+  ["会后30分钟 @第一次", "after", null, 30, "01-13T11:00"],
+  ["散会后半小时 @第一次", "after", null, 30, "01-13T11:00"],
+  ["会后半个小时", "after", null, 30, "01-14T11:00"],
+  ["开会后10分钟 @第一次", "during", null, 10, "01-13T08:40"],
+  ["开会前一个半小时 @第一次", "before", null, 90, "01-13T07:00"],
+  ["会前1.5小时 @第一次", "before", null, 90, "01-13T07:00"],
+  ["会前一周 @第一次", "before", null, 10_080, "01-06T08:30"],
+  ["会前1个工作日 @座谈会", "before", 1, null, null],
+])("%s is a lead time", (words, stage, leadDays, leadMinutes, due) => {
+  expect(readTaskLine(`苏波 试音 ${words}`, ground)).toMatchObject({
+    task: { title: "试音", stage, leadDays, leadMinutes, dueAt: due && local(due) },
+    questions: [],
+    unknown: [],
+  })
+})
+
+test.each(["开会后2个工作日", "会前半个工作日", "会前0个工作日", "会后999个工作日", "会前999天"])(
+  "%s is no lead time, and is named",
+  (words) => {
+    expect(readTaskLine(`${words} 苏波 试音`, ground).unknown).toEqual([words])
+  },
+)
+
+test("会后 without an amount belongs to the title", () => {
+  expect(readTaskLine("苏波 会后清理会场", ground).task).toMatchObject({ title: "会后清理会场", dueAt: null })
+})

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest"
 import { turnStep } from "@/lib/history/store/turn"
 import { db } from "@/lib/platform/db"
-import { applyKeyTasks, deleteTask } from "@/lib/tasks/store/plan"
+import { updateTaskAsk } from "@/lib/tasks/schema"
+import { applyKeyTasks, deleteTask, updateTask } from "@/lib/tasks/store/plan"
 import { applyTemplate, saveTemplate } from "@/lib/tasks/store/templates"
 import { finishTask, reopenTask } from "@/lib/tasks/store/work"
 import { freshDatabase } from "@/tests/support/database"
@@ -80,4 +81,31 @@ test("a task that is reopened or brought back catches up with its meeting", asyn
   accepted(await reopenTask(actor, finished))
   accepted(await turnStep(actor, { eventId, stepId: String(deletion.id), redo: false }))
   expect(await deadlines()).toMatchObject({ 开门: "01-12 12:00", 清场: "01-12 15:30" })
+})
+
+test("a lead time can be given, replaced by a date, and given again", async () => {
+  const { actor, fields, addTask, move, deadlines } = await plenaryWithStaff()
+  const taskId = await addTask("订车", { leadDays: 3, dueAt: "2030-01-01T00:00:00Z" })
+  const change = async (more: object) => {
+    const { revision } = await db().task.findUniqueOrThrow({ where: { id: taskId } })
+    accepted(await updateTask(actor, updateTaskAsk.parse({ ...fields, title: "订车", taskId, revision, ...more })))
+  }
+  expect(await deadlines()).toEqual({ 订车: "01-07 17:30" })
+  await change({ dueAt: "2027-01-07T17:30:00+08:00", leadDays: null })
+  await move("10:00-11:00")
+  expect(await deadlines()).toEqual({ 订车: "01-07 18:30" })
+  await change({ leadDays: 1 })
+  await move("11:00-12:00", "2027-01-13")
+  expect(await deadlines()).toEqual({ 订车: "01-12 17:30" })
+  await change({ stage: "after", leadMinutes: 45 })
+  expect(await deadlines()).toEqual({ 订车: "01-13 12:45" })
+})
+
+test("a lead time of a meeting without a time is counted when it gets one", async () => {
+  const { addMeeting, addTask, move, deadlines } = await plenaryWithStaff()
+  const meetingId = await addMeeting("座谈会", "")
+  await addTask("试音", { meetingId, leadMinutes: 10 })
+  expect(await deadlines()).toEqual({ 试音: null })
+  await move("15:00-16:00", "2027-01-13", meetingId)
+  expect(await deadlines()).toEqual({ 试音: "01-13 14:50" })
 })

@@ -6,6 +6,7 @@ import { TaskDesk } from "@/components/tasks/task-desk"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
+import { leadGroundOf } from "@/lib/events/queries/deadlines"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { undoableFor } from "@/lib/steps/queries/undoable"
@@ -80,7 +81,15 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
         actions={buttons}
       />
       <TaskDesk
-        scene={{ ...desk, eventId, zone: event.zone, now, editable, actions: ACTIONS }}
+        scene={{
+          ...desk,
+          eventId,
+          zone: event.zone,
+          leadGround: await leadGroundOf(event),
+          now,
+          editable,
+          actions: ACTIONS,
+        }}
         undoable={editable ? await undoableFor(actor, { eventId, area: "tasks" }) : null}
       />
       <Suspense>
