@@ -14,7 +14,9 @@ function showProblem(form, text) {
 }
 
 async function post(form) {
-  const body = new URLSearchParams(new FormData(form))
+  const upload = form.querySelector("[type=file]")
+  if (upload?.files[0]?.size > upload?.dataset.limitMb * 2 ** 20) return { refused: upload.dataset.tooBig }
+  const body = upload ? new FormData(form) : new URLSearchParams(new FormData(form))
   const response = await fetch(form.action, { method: "POST", headers: { Accept: "application/json" }, body })
   // The page explains a link that has been withdrawn.
   return response.status === 404 ? { location: page } : response.json()

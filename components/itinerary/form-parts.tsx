@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { PICTURE_TYPES } from "@/lib/tasks/schema/choices"
 
 const field = "min-h-11 w-full rounded-md border border-line bg-white px-2.5 text-[1em]"
 
@@ -36,6 +37,34 @@ export function Line({ name, label, value, required, max, digits }: LineProps) {
         maxLength={max}
         inputMode={digits ? "numeric" : undefined}
         className={field}
+      />
+    </label>
+  )
+}
+
+/** A file to send; with `photo` a picture must be chosen. The page's script says `tooBig` instead of sending more than `limitMb`. */
+export function Upload({
+  label,
+  photo,
+  limitMb,
+  tooBig,
+}: {
+  label: string
+  photo: boolean
+  limitMb: number
+  tooBig: string
+}) {
+  return (
+    <label className="mb-2 block">
+      <span className="mb-1 block text-[0.9em] text-ink-2">{label}</span>
+      <input
+        type="file"
+        name="file"
+        accept={photo ? PICTURE_TYPES : undefined}
+        required={photo}
+        data-limit-mb={limitMb}
+        data-too-big={tooBig}
+        className={`${field} py-2`}
       />
     </label>
   )

@@ -28,14 +28,22 @@ type Props = {
   failed: string
   /** Values nobody types. */
   fields: Readonly<Record<string, string | number>>
+  /** A form with a file goes to this page of the link, whose door is wide enough. */
+  filesTo?: string
   className?: string
   children: ReactNode
 }
 
 /** A plain form. With the page's script (app/p/script.js) it survives a failed post. */
-export function PostForm({ link, name, failed, fields, className, children }: Props) {
+export function PostForm({ link, name, failed, fields, filesTo, className, children }: Props) {
   return (
-    <form method="post" action={`/p/${link}/forms/${name}`} data-failed={failed} className={className}>
+    <form
+      method="post"
+      action={`/p/${link}${filesTo ?? `/forms/${name}`}`}
+      encType={filesTo && "multipart/form-data"}
+      data-failed={failed}
+      className={className}
+    >
       {Object.entries(fields).map(([field, value]) => (
         <input key={field} type="hidden" name={field} value={value} />
       ))}

@@ -10,6 +10,7 @@ import { midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { isOverdue } from "@/lib/tasks/rules/key-tasks"
 import { dueText, isUnaccepted } from "@/lib/tasks/rules/task"
 import type { TaskDto } from "@/lib/tasks/schema"
+import { PICTURE_TYPES } from "@/lib/tasks/schema/choices"
 import type { WorkActions } from "./types"
 
 /** The state of a task in one word; what has lapsed goes first. */
@@ -115,7 +116,7 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
             name="file"
             type="file"
             label={t(proof === "photo" ? "proofs.photo" : "attachment")}
-            accept={proof === "photo" ? "image/jpeg,image/png,image/webp" : undefined}
+            accept={proof === "photo" ? PICTURE_TYPES : undefined}
             required={proof === "photo"}
           />
         </FormDialog>

@@ -7,3 +7,7 @@ export const TASK_PROOFS = ["words", "tick", "number", "photo"] as const
 export const USUAL_DUE_TIME = "18:00"
 /** The longest lead time that is not counted in working days: a year. */
 export const MOST_LEAD_MINUTES = 366 * 24 * 60
+/** Results as files: megabytes of one, their number for a task, and megabytes of all that one person sends by personal link. */
+export const TASK_FILE_LIMITS = { limitMb: 8, most: 5, linkMb: 60 } as const
+/** What `pictureType` knows, as a file field asks for it. */
+export const PICTURE_TYPES = "image/jpeg,image/png,image/webp"

@@ -10,10 +10,10 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
+import { TASK_FILE_LIMITS } from "../schema/choices"
 import { workerIn } from "./worker"
 
-const LARGEST_FILE_MB = 8
-const MOST_FILES = 5
+const MB = 2 ** 20
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 
@@ -79,22 +79,41 @@ export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date
     return tasks.length > 0 ? accept(null) : refuse({ code: "no_such_task" })
   })
 
-/** 办结, with what the task asks for (handbook §0.6 no. 52). Refuses task_file_too_big, changed_meanwhile, and as `checkResult`. */
+/** Keeps a file with a task. What somebody sends by link is summed over all their links, old and new. */
+async function keepFile(
+  tx: Tx,
+  actor: Actor,
+  { eventId, taskId }: TaskAsk,
+  name: string,
+  bytes: Uint8Array<ArrayBuffer>,
+): Promise<Outcome<null>> {
+  const { limitMb, most, linkMb } = TASK_FILE_LIMITS
+  if (bytes.length > limitMb * MB || (await tx.taskFile.count({ where: { taskId } })) >= most)
+    return refuse({ code: "task_file_too_big", limitMb, most })
+  const sender = actor.kind === "delegate" ? actor.participationId : null
+  if (sender) {
+    const [sent] = await tx.$queryRaw<{ bytes: number }[]>`
+      SELECT coalesce(sum(octet_length(bytes)), 0)::int AS bytes FROM "TaskFile" JOIN "Task" task ON task.id = "taskId"
+      WHERE "eventId" = ${eventId} AND sender = ${sender}`
+    if ((sent?.bytes ?? 0) + bytes.length > linkMb * MB) return refuse({ code: "link_files_full", linkMb })
+  }
+  await tx.taskFile.create({ data: { taskId, name: storable(name.slice(-100)), bytes, sender }, select: { id: true } })
+  return accept(null)
+}
+
+/** 办结, with what the task asks for (handbook §0.6 no. 52). Refuses task_file_too_big, link_files_full, changed_meanwhile, and as `checkResult`. */
 export async function finishTask(
   actor: Actor,
   { result, file, ...ask }: FinishTaskAsk,
   now: Date,
 ): Promise<Outcome<null>> {
   const bytes = file && new Uint8Array(await file.arrayBuffer())
-  return step("task.finish", actor, ask, async ({ id: taskId, proof, status }, tx) => {
+  return step("task.finish", actor, ask, async ({ proof, status }, tx) => {
     if (status === "DONE") return refuse({ code: "changed_meanwhile" })
     const sound = checkResult(proof, result, bytes !== undefined && pictureType(bytes) !== null)
     if (!sound.ok) return sound
-    if (file && bytes) {
-      if (bytes.length > LARGEST_FILE_MB * 2 ** 20 || (await tx.taskFile.count({ where: { taskId } })) >= MOST_FILES)
-        return refuse({ code: "task_file_too_big", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
-      await tx.taskFile.create({ data: { taskId, name: storable(file.name.slice(-100)), bytes }, select: { id: true } })
-    }
+    const kept = file && bytes && (await keepFile(tx, actor, ask, file.name, bytes))
+    if (kept && !kept.ok) return kept
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })
 }

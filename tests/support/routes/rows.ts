@@ -71,6 +71,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /api/events/[eventId]/documents/event-file": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/files/[fileId]": { stranger: 401, params: { eventId, fileId: "none" } },
   "GET /p/[link]/tasks": { stranger: 404, params: { link } },
+  "POST /p/[link]/tasks": { stranger: 404, params: { link } },
   "GET /p/[link]/tasks.ics": { stranger: 404, params: { link }, unrecorded: "the person's own calendar" },
   "GET /api/events/[eventId]/documents/duty": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/incidents": { stranger: 401, params: { eventId } },

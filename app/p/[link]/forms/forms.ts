@@ -54,7 +54,7 @@ const acceptTasks = delegateForm("delegate.accept_tasks", z.object({}), async (d
 
 const finish = delegateForm(
   "delegate.finish_task",
-  finishTaskAsk.pick({ taskId: true, result: true }),
+  finishTaskAsk.pick({ taskId: true, result: true, file: true }),
   async (delegate, ask) => {
     const outcome = await finishTask(delegate, { ...ask, eventId: delegate.eventId }, clock.now())
     return outcome.ok ? accept("taskFinished") : outcome

@@ -1,10 +1,12 @@
-import { Fold, Line, Send } from "@/components/itinerary/form-parts"
+import { Fold, Line, Send, Upload } from "@/components/itinerary/form-parts"
+import type { OwnWords } from "@/components/itinerary/own-words"
 import { PostForm } from "@/components/itinerary/post-form"
 import { AnswerMessage } from "@/components/itinerary/said"
 import { Badge } from "@/components/ui/badge"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/accounts/store/delegates"
 import { ownPart } from "@/lib/itineraries/queries/own"
+import { messageOfData } from "@/lib/kernel/sentence"
 import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
@@ -13,8 +15,39 @@ import { ownTasks } from "@/lib/tasks/queries/tasks"
 import { isOverdue } from "@/lib/tasks/rules/key-tasks"
 import { dueText } from "@/lib/tasks/rules/task"
 import type { TaskDto } from "@/lib/tasks/schema"
+import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
 import { crashPage, gonePage, htmlPage } from "../document"
+import { takeForm } from "../forms/take-form"
 import { ownWords } from "../words"
+
+function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDto; link: string; words: OwnWords }) {
+  const t = wordsFor(words.locale, "tasks")
+  const { limitMb } = TASK_FILE_LIMITS
+  const photo = proof === "photo"
+  const withFile = proof !== "tick"
+  return (
+    <Fold title={t("finish")}>
+      <PostForm
+        link={link}
+        failed={words.t("postFailed")}
+        name="finish-task"
+        fields={{ taskId }}
+        filesTo={withFile ? "/tasks" : undefined}
+      >
+        <Line name="result" label={t("result")} value="" required={withFile && !photo} max={2000} />
+        {withFile ? (
+          <Upload
+            label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
+            photo={photo}
+            limitMb={limitMb}
+            tooBig={messageOfData(words.refusals, "task_file_too_big", TASK_FILE_LIMITS)}
+          />
+        ) : null}
+        <Send>{t("tick")}</Send>
+      </PostForm>
+    </Fold>
+  )
+}
 
 async function tasksPage(link: string, search: URLSearchParams): Promise<Response> {
   const delegate = await delegateByToken(link)
@@ -25,7 +58,6 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const open = (await ownTasks(delegate.eventId, delegate.participationId)).filter(({ status }) => status !== "DONE")
   const isOwn = ({ ownerId }: TaskDto): boolean => ownerId === delegate.participationId
   const waiting = open.filter((task) => isOwn(task) && task.status === "OPEN").length
-  const form = { link, failed: words.t("postFailed") }
   return htmlPage(
     { title: t("mine.tasks"), link },
     <>
@@ -40,10 +72,15 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           {words.t("subscribe")}
         </a>
       </p>
-      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
+      <AnswerMessage
+        words={words}
+        said={search.get("said") ?? ""}
+        refused={search.get("refused") ?? ""}
+        values={TASK_FILE_LIMITS}
+      />
       <h1 className="m-0 px-4 py-2 font-bold text-[1.3em]">{t("sheet.title", { name: part.name })}</h1>
       {waiting > 0 ? (
-        <PostForm {...form} name="accept-tasks" fields={{}} className="px-4 pb-3">
+        <PostForm link={link} failed={words.t("postFailed")} name="accept-tasks" fields={{}} className="px-4 pb-3">
           <Send>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>
       ) : null}
@@ -68,16 +105,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
               .filter(Boolean)
               .join(" · ")}
           </p>
-          {task.proof === "photo" ? (
-            <p className="m-0 text-[0.9em] text-amber">{t("mine.photoNeedsAccount")}</p>
-          ) : (
-            <Fold title={t("finish")}>
-              <PostForm {...form} name="finish-task" fields={{ taskId: task.id }}>
-                <Line name="result" label={t("result")} value="" required={task.proof !== "tick"} max={2000} />
-                <Send>{t("tick")}</Send>
-              </PostForm>
-            </Fold>
-          )}
+          {task.ownerId ? <FinishForm task={task} link={link} words={words} /> : null}
         </section>
       ))}
     </>,
@@ -87,4 +115,24 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
 /** The tasks of somebody of the staff, who needs no account to accept and finish them. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ link: string }> }) =>
   tasksPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
+)
+
+/** As much as the office's forms take (bytes), so that a file somewhat too large is refused in words. */
+const LARGEST = 11 * 2 ** 20
+/** A photograph over a weak mobile connection. */
+const SECONDS = 180
+
+/** The fields of a form with a file; null when it cannot be read. Where no file was chosen, browsers send an empty one. */
+async function fieldsWithFile(request: Request): Promise<unknown> {
+  const fields = await request.formData().catch(() => null)
+  const isEmptyFile = ([name, value]: [string, FormDataEntryValue]) =>
+    name === "file" && (value instanceof File ? value.size === 0 : value === "")
+  return fields && Object.fromEntries([...fields].filter((field) => !isEmptyFile(field)))
+}
+
+/** Finishes a task with a photograph or a file. */
+export const POST = route(
+  { writes: true, bytes: LARGEST, seconds: SECONDS },
+  async (request: Request, { params }: { params: Promise<{ link: string }> }) =>
+    takeForm(request, { ...(await params), form: "finish-task" }, () => fieldsWithFile(request)),
 )

@@ -1,29 +1,12 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { messageOfData } from "@/lib/kernel/sentence"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../../document"
-import { ownWords } from "../../words"
-import { FORMS, PAGE_OF_FORM } from "../forms"
+import { takeForm } from "../take-form"
 
 /** The receipt of a large unit, percent-encoded (bytes). */
 const LARGEST = 190_000
 
-/**
- * Takes a form of a delegate's pages, and leads to their page with the result (`?said=`, `?refused=`). The page's script gets
- * that address, or the refusal in words, so that it can keep what was typed.
- */
+/** Takes the forms of a delegate's pages that have no file. */
 export const POST = route(
   { writes: true, bytes: LARGEST },
-  async (request: Request, { params }: { params: Promise<{ link: string; form: string }> }) => {
-    const { link, form } = await params
-    const take = FORMS.get(form)
-    const delegate = take && (await delegateByToken(link))
-    if (!take || !delegate) return gonePage()
-    const outcome = await take(delegate, Object.fromEntries(new URLSearchParams(await request.text())))
-    const location = `/p/${link}${PAGE_OF_FORM[form] ?? ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
-    if (request.headers.get("accept") !== "application/json")
-      return new Response(null, { status: 303, headers: { location } })
-    const { refusals } = await ownWords()
-    return Response.json(outcome.ok ? { location } : { refused: messageOfData(refusals, outcome.refusal.code) })
-  },
+  async (request: Request, { params }: { params: Promise<{ link: string; form: string }> }) =>
+    takeForm(request, await params, async () => Object.fromEntries(new URLSearchParams(await request.text()))),
 )

@@ -1,0 +1,28 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
+import { gonePage } from "../document"
+import { ownWords } from "../words"
+import { FORMS, PAGE_OF_FORM } from "./forms"
+
+/**
+ * Takes a form of a delegate's pages, and leads to their page with the result (`?said=`, `?refused=`). The page's script gets
+ * that address, or the refusal in words, so that it can keep what was typed. `fields` is asked only for a link that is valid.
+ */
+export async function takeForm(
+  request: Request,
+  { link, form }: { link: string; form: string },
+  fields: () => Promise<unknown>,
+): Promise<Response> {
+  const take = FORMS.get(form)
+  const delegate = take && (await delegateByToken(link))
+  if (!take || !delegate) return gonePage()
+  const outcome = await take(delegate, await fields())
+  const location = `/p/${link}${PAGE_OF_FORM[form] ?? ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
+  if (request.headers.get("accept") !== "application/json")
+    return new Response(null, { status: 303, headers: { location } })
+  const { refusals } = await ownWords()
+  return Response.json(
+    outcome.ok ? { location } : { refused: messageOfData(refusals, outcome.refusal.code, TASK_FILE_LIMITS) },
+  )
+}
