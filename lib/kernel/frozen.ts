@@ -48,17 +48,18 @@ export type FrozenFormat<T> = {
 /** The newest version of a format's value. The rest of the program uses only this type. */
 export type Newest<F> = F extends FrozenFormat<infer T> ? T : never
 
-/** Creates a format with its first version. */
-export const frozenFormat = <T>(schema: z.ZodType<T>): FrozenFormat<T> =>
-  versionOf(1, schema, () => refuse({ code: "record_damaged", at: "format" }))
+/** Creates a format with its first version. `versionKey`: for values in which `format` means something else. */
+export const frozenFormat = <T>(schema: z.ZodType<T>, versionKey = "format"): FrozenFormat<T> =>
+  versionOf(1, versionKey, schema, () => refuse({ code: "record_damaged", at: versionKey }))
 
 function versionOf<T>(
   version: number,
+  versionKey: string,
   schema: z.ZodType<T>,
   readOlder: (stored: unknown) => Outcome<T, Unreadable>,
 ): FrozenFormat<T> {
   const read = (stored: unknown): Outcome<T, Unreadable> => {
-    const written = writtenVersion(stored)
+    const written = writtenVersion(stored, versionKey)
     if (written > version) return refuse({ code: "record_newer", version: written })
     if (written < version) return readOlder(stored)
     const parsed = schema.safeParse(stored)
@@ -75,14 +76,15 @@ function versionOf<T>(
       throw new UnreadableRecord(outcome.refusal)
     },
     next: (following, up) =>
-      versionOf(version + 1, following, (stored) => {
+      versionOf(version + 1, versionKey, following, (stored) => {
         const older = read(stored)
         return older.ok ? accept(up(older.value)) : older
       }),
   }
 }
 
-function writtenVersion(stored: unknown): number {
-  if (typeof stored !== "object" || stored === null || !("format" in stored)) return 1
-  return typeof stored.format === "number" ? stored.format : 0
+function writtenVersion(stored: unknown, versionKey: string): number {
+  if (typeof stored !== "object" || stored === null || !(versionKey in stored)) return 1
+  const written: unknown = Reflect.get(stored, versionKey)
+  return typeof written === "number" ? written : 0
 }

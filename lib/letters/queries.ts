@@ -20,8 +20,9 @@ import { mayReadPresence } from "@/lib/presence/policy"
 import type { LetterGround } from "./rules/draft"
 import { officialDate } from "./rules/draft"
 import { annexTables, letterBody, titleLines } from "./rules/paper"
-import type { LetterPaper } from "./schema"
-import { letterContent, letterPaper } from "./schema"
+import { letterContent } from "./schema"
+import { type LetterPaper, paperFormat } from "./schema/paper"
+
 /** The letters of an event, oldest first, each with the last minute in which it is sent in time. Callers check permissions. */
 export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan[], tx: Tx = db()) {
   const rows = await tx.letter.findMany({
@@ -83,7 +84,7 @@ export async function paperOfLetter(
   const { id, zone } = ground.event
   const published = letter.annexes.includes("seats") ? (await latestPublished(tx, id))?.snapshot : undefined
   const t = wordsFor("zh-CN", "changes")
-  return letterPaper.parse({
+  return paperFormat.freeze({
     ...letter,
     number: letter.number || `${letter.series}〔${dayOf(now, zone).slice(0, 4)}〕\u3000号`,
     date: officialDate(now, zone),

@@ -74,31 +74,6 @@ export const letterContent = letterFields.extend({
 })
 export type LetterContent = z.output<typeof letterContent>
 
-const texts = z.array(z.string())
-/** All that stands on a letter (templates/letter.typ). A signature freezes it: only add to it, with defaults. */
-export const letterPaper = letterFields
-  .pick({ format: true, issuer: true, addressees: true, contact: true, copiesTo: true, sealed: true })
-  .extend({
-    number: z.string(),
-    signedBy: z.string(),
-    date: z.string(),
-    /** Line by line. */
-    title: texts,
-    /** `level`: 1 for 一、, 2 for （一）, else 0. */
-    body: z.array(z.object({ level: z.number(), text: z.string() })),
-    tables: z.array(
-      z.object({
-        title: z.string(),
-        landscape: z.boolean(),
-        columns: z.array(z.object({ header: z.string(), width: z.number() })),
-        rows: z.array(texts),
-        foot: z.string(),
-      }),
-    ),
-    files: texts,
-  })
-export type LetterPaper = z.output<typeof letterPaper>
-
 /** `sentAt` and `dueAt` in minutes since the epoch. */
 export type LetterFacts = LetterContent & {
   readonly id: string

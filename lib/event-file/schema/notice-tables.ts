@@ -1,8 +1,24 @@
 import { z } from "zod"
 import { PERSONAL_CHANNELS } from "@/lib/kernel/channels"
-import { letterContent, letterPaper } from "@/lib/letters/schema"
+import { letterContent } from "@/lib/letters/schema"
+import { paperFormat } from "@/lib/letters/schema/paper"
 import { AGENT_ROLES, callResult, unitReply } from "@/lib/units/schema"
-import { author, binary, flag, id, inEvent, instant, moment, named, of, perhaps, rows, text, texts } from "./columns"
+import {
+  author,
+  binary,
+  flag,
+  frozen,
+  id,
+  inEvent,
+  instant,
+  moment,
+  named,
+  of,
+  perhaps,
+  rows,
+  text,
+  texts,
+} from "./columns"
 
 /** What follows a notice: channels, units, calls and letters. */
 export const NOTICE_TABLES = {
@@ -41,7 +57,7 @@ export const NOTICE_TABLES = {
     number: text,
     signedBy: text,
     signedAt: moment,
-    paper: letterPaper.nullable(),
+    paper: frozen(paperFormat).nullable(),
     noticeId: perhaps("Notice"),
   }),
   LetterFile: rows({ id, letterId: of("Letter"), name: named, bytes: binary }),

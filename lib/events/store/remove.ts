@@ -7,11 +7,12 @@ import { clock } from "@/lib/platform/clock"
 import { inTransaction } from "@/lib/platform/db"
 import { contentsOf } from "../queries/contents"
 import { lockToRun, type RunRefusal } from "./running"
+import { deleteUnusedPersons } from "./unused-persons"
 
 export type DeleteEventRefusal = RunRefusal | HoldRefusal | { readonly code: "event_was_published" }
 
 /**
- * Deletes an event with all its contents (queries/contents.ts), except the people themselves. Refused once a version
+ * Deletes an event with all its contents (queries/contents.ts) and those of its people whom nothing else needs. Refused once a version
  * has been published, because printed copies exist; such an event is archived instead. The rooms it held go to whoever
  * waits for them.
  */
@@ -35,7 +36,12 @@ export function deleteEvent(actor: Actor, eventId: string): Promise<Outcome<{ ev
     await tx.occupancy.deleteMany({ where: { eventId } })
     // Meetings refer to their parents. Clearing the references first allows deleting them all at once.
     await tx.meeting.updateMany({ where: { eventId }, data: { parentId: null } })
+    const places = await tx.participation.findMany({ where: { eventId }, select: { personId: true } })
     await tx.event.delete({ where: { id: eventId } })
+    await deleteUnusedPersons(
+      tx,
+      places.map(({ personId }) => personId),
+    )
     await writeAudit(tx, actor, {
       eventId,
       action: "event.delete",

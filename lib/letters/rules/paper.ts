@@ -5,8 +5,9 @@ import { dayLabel, instantOfField, spanLabel } from "@/lib/kernel/zoned"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { chineseNumber } from "@/lib/venues/rules/row-labels"
 import type { SeatName } from "@/lib/venues/schema/seat-name"
-import type { LetterContent, LetterPaper } from "../schema"
+import type { LetterContent } from "../schema"
 import { LETTER_ANNEXES, LETTER_PARTS } from "../schema"
+import type { LetterPaper } from "../schema/paper"
 import type { LetterGround } from "./draft"
 import { letterRecipients, meetingsOfLetter, officialTime, placeOfMeeting } from "./draft"
 
@@ -92,6 +93,7 @@ export function annexTables(
         .map(({ seats }) => ({ title, seats: new Map(seats.map((seat) => [seat.participationId, seatText(seat)])) })) ??
       [],
   )
+  const withSeat = people.filter(({ id }) => seated?.seats.has(id))
   const tables = {
     schedule: () =>
       table(
@@ -106,13 +108,15 @@ export function annexTables(
           one.scopeText,
         ]),
       ),
-    list: () =>
-      table(
+    list: () => ({
+      ...table(
         "参加人员名单",
         false,
         { 序号: 3, 姓名: 6, 代表团: 9, 单位及职务: 16 },
         people.map(({ name, groupName, unit, post }, at) => [`${at + 1}`, name, groupName, `${unit} ${post}`]),
       ),
+      people: people.map(({ id }) => id),
+    }),
     receipt: () =>
       table(
         "回执",
@@ -132,15 +136,15 @@ export function annexTables(
         Array.from({ length: 8 }, () => Array(10).fill("")),
         `单位（盖章）：${"\u3000".repeat(14)}联络员及电话：`,
       ),
-    seats: () =>
-      table(
+    seats: () => ({
+      ...table(
         `${seated?.title ?? ""}座次表`,
         false,
         { 姓名: 6, 代表团: 9, 座位: 9 },
-        people.flatMap(({ id, name, groupName }) =>
-          seated?.seats.has(id) ? [[name, groupName, seated.seats.get(id) ?? ""]] : [],
-        ),
+        withSeat.map(({ id, name, groupName }) => [name, groupName, seated?.seats.get(id) ?? ""]),
       ),
+      people: withSeat.map(({ id }) => id),
+    }),
   }
   return LETTER_ANNEXES.filter((annex) => letter.annexes.includes(annex)).map((annex) => tables[annex]())
 }

@@ -13,8 +13,8 @@ import { asking } from "@/lib/platform/asker"
 import { db } from "@/lib/platform/db"
 import { lettersFor, paperOfLetter } from "../queries"
 import { letterRecipients } from "../rules/draft"
-import type { LetterPaper } from "../schema"
-import { type letterFileAsk, letterPaper } from "../schema"
+import type { letterFileAsk } from "../schema"
+import { type LetterPaper, paperFormat } from "../schema/paper"
 import { letterDocx } from "../templates/docx"
 
 /** Hundreds open one letter within minutes: it is set once. By the fingerprint of what stands on it. */
@@ -35,17 +35,19 @@ function pdfOfLetter(paper: LetterPaper): Promise<Buffer> {
 
 const docxAside = runAside("lib/letters/templates/docx", { letterDocx })
 
-/** A letter as PDF or for a word processor, or one of its uploads. `draft`: what stands on it while it is not signed. Callers check permissions. */
+async function signedPaper(letterId: string): Promise<LetterPaper | null> {
+  const letter = await db().letter.findUnique({ where: { id: letterId }, select: { paper: true } })
+  return letter?.paper ? paperFormat.open(letter.paper) : null
+}
+
+/** A letter as PDF or for a word processor, or one of its uploads. `draft`: what stands on it while it is not signed. Throws UnreadableRecord. Callers check permissions. */
 export async function letterFile(letterId: string, file: string, draft?: LetterPaper): Promise<PrintedFile | null> {
   const contentType = "application/octet-stream"
   if (file !== "pdf" && file !== "docx") {
     const upload = await db().letterFile.findFirst({ where: { id: file, letterId } })
     return upload && { contentType, bytes: Buffer.from(upload.bytes), fileName: upload.name }
   }
-  const paper =
-    draft ??
-    letterPaper.safeParse((await db().letter.findUnique({ where: { id: letterId }, select: { paper: true } }))?.paper)
-      .data
+  const paper = draft ?? (await signedPaper(letterId))
   if (!paper) return null
   const fileName = `${paper.title.join("")}.${file}`
   return file === "pdf"

@@ -1,5 +1,5 @@
 import type { IParagraphOptions, IRunOptions } from "docx"
-import type { LetterPaper } from "../schema"
+import type { LetterPaper } from "../schema/paper"
 
 const FANGSONG = "仿宋_GB2312"
 const TITLE = { font: "方正小标宋简体", size: 44 }

@@ -1,5 +1,6 @@
 import { type AuditRecord, writeAudits } from "@/lib/audit/store"
 import { openDraft } from "@/lib/events/store/draft"
+import { deleteUnusedPersons } from "@/lib/events/store/unused-persons"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -7,13 +8,6 @@ import { groupedPeople } from "../queries/participants"
 import type { EditRefusal } from "./edit"
 import { inParts } from "./in-parts"
 import { keepListed } from "./keep"
-
-/** Which of these people have holds of their own in the ledger. */
-async function withAppointments(tx: Tx, personIds: string[]): Promise<string[]> {
-  const where = { subjectKind: "PERSON", subjectId: { in: personIds } }
-  const rows = await tx.occupancy.findMany({ where, distinct: ["subjectId"], select: { subjectId: true } })
-  return rows.map((row) => row.subjectId)
-}
 
 /** True when nothing would be deleted with any of these people that could not be brought back with them. */
 export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boolean> {
@@ -46,7 +40,7 @@ export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boole
 
 /**
  * Removes people from the event. Deletes their seats, places in scopes, receipts and links; their tasks lose their
- * owner. A person without another event, account, booking or appointment is deleted completely. Refusals:
+ * owner. A person whom nothing else needs is deleted completely. Refusals:
  * no_such_event, not_allowed, no_such_person, person_in_register.
  */
 export const deleteParticipants = (actor: Actor, ask: { eventId: string; ids: string[] }) =>
@@ -67,16 +61,10 @@ export async function removeParticipants(
     return refuse({ code: "person_in_register" })
   const whole = await haveNothing(tx, ask.ids)
   await tx.participation.deleteMany({ where: { id: { in: people.map(({ id }) => id) } } })
-  const personIds = people.map(({ personId }) => personId)
-  await tx.person.deleteMany({
-    where: {
-      id: { in: personIds, notIn: await withAppointments(tx, personIds) },
-      participations: { none: {} },
-      users: { none: {} },
-      bookings: { none: {} },
-      attendance: { none: {} },
-    },
-  })
+  await deleteUnusedPersons(
+    tx,
+    people.map(({ personId }) => personId),
+  )
   const records = people.map((person): AuditRecord => {
     const { id, personId: _, groupId: _g, groupShortName: _s, groupPosition: _p, standsForId: _f, ...before } = person
     const subject = { kind: "participation", id, title: before.name }

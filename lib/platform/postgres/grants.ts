@@ -44,8 +44,9 @@ export async function grantToProgram(ownerUrl: string, programUrl: string): Prom
       REVOKE ALL ON ALL TABLES IN SCHEMA public FROM ${role};
       GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO ${role};
       REVOKE UPDATE, DELETE ON ${kept} FROM ${role};
-      -- A note may name somebody who is erased.
-      GRANT UPDATE (note) ON "RegisterEntry" TO ${role};
+      -- These may name somebody who is erased.
+      GRANT UPDATE (note, "byName") ON "RegisterEntry" TO ${role};
+      GRANT UPDATE ("authorName") ON "RunMark" TO ${role};
       REVOKE DELETE ON "Register" FROM ${role};
       REVOKE INSERT, UPDATE, DELETE ON _prisma_migrations FROM ${role};
       GRANT USAGE, SELECT ON ALL SEQUENCES IN SCHEMA public TO ${role};

@@ -1,39 +1,41 @@
+import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db } from "@/lib/platform/db"
-import type { PersonAsk } from "../schema"
 
 /** Days between the announcement and the first erasure. */
 const ANNOUNCED_DAYS = 30
 
 type Due = {
-  /** Erased in the next rounds. */
-  readonly due: readonly PersonAsk[]
+  /** Ids of the persons who are erased in the next rounds. */
+  readonly due: readonly string[]
   /** How many will be due within the days of the announcement, including those who are. */
   readonly announced: number
 }
 
 /**
- * People whose last event ended longer ago than the office keeps them. Nobody with an account or a booking to come. None before
- * the rule has been announced for ANNOUNCED_DAYS.
+ * People whose last event, booking, appointment or record of attendance ended longer ago than the office keeps them. For somebody
+ * on no list the day on which that was noticed counts as their last event. Nobody with an account. None before the rule has been
+ * announced for ANNOUNCED_DAYS.
  */
 export async function dueToErase(now: Date): Promise<Due> {
   const { eraseMonths, eraseSince, zone } = await officeSettingsOf()
   if (eraseMonths === 0 || eraseSince === "") return { due: [], announced: 0 }
   const today = dayOf(now, zone)
-  const rows = await db().$queryRaw<(PersonAsk & { now: boolean })[]>`
-    WITH last AS (
-      SELECT DISTINCT ON (p."personId") p."personId", p.id AS "participationId", e.id AS "eventId", e."endsOn"::date AS ended
-      FROM "Participation" p JOIN "Event" e ON e.id = p."eventId" ORDER BY p."personId", e."endsOn" DESC, p.id
-    )
-    SELECT "participationId", "eventId",
-      ended + make_interval(months => ${eraseMonths}) < ${today}::date
-        AND ${eraseSince}::date + ${ANNOUNCED_DAYS}::int <= ${today}::date AS now
-    FROM last WHERE ended + make_interval(months => ${eraseMonths}) < ${today}::date + ${ANNOUNCED_DAYS}::int
-      AND NOT EXISTS (SELECT 1 FROM "User" u WHERE u."personId" = last."personId")
-      AND NOT EXISTS (SELECT 1 FROM "BookingPerson" b JOIN "Booking" k ON k.id = b."bookingId"
-        WHERE b."personId" = last."personId" AND k."endsAt" > ${now})
-    ORDER BY ended, "participationId"`
-  const due = rows.flatMap(({ now: isDue, eventId, participationId }) => (isDue ? [{ eventId, participationId }] : []))
-  return { due, announced: rows.length }
+  const rows = await db().$queryRaw<{ personId: string; isDue: boolean }[]>`
+    WITH uses AS (
+      SELECT "personId", "endsOn"::date AS day FROM "Participation" JOIN "Event" event ON event.id = "eventId"
+      UNION ALL SELECT id, (coalesce("unlistedAt", ${now}) AT TIME ZONE ${zone})::date FROM "Person" person
+        WHERE NOT EXISTS (SELECT 1 FROM "Participation" WHERE "personId" = person.id)
+      UNION ALL SELECT "personId", ("endsAt" AT TIME ZONE ${zone})::date FROM "BookingPerson" JOIN "Booking" ON id = "bookingId"
+      UNION ALL SELECT "subjectId", ("to" AT TIME ZONE ${zone})::date FROM "Occupancy" WHERE "subjectKind" = 'PERSON'
+      UNION ALL SELECT "personId", date::date FROM "EnteredAttendance"
+      UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "AbsenceDecision"
+    ), kept AS (SELECT "personId", max(day) + make_interval(months => ${eraseMonths}) AS until FROM uses GROUP BY 1)
+    SELECT "personId", until < ${today}::date AS "isDue" FROM kept JOIN "Person" ON id = "personId"
+    WHERE until < ${today}::date + ${ANNOUNCED_DAYS}::int
+      AND NOT EXISTS (SELECT 1 FROM "User" account WHERE account."personId" = kept."personId")
+    ORDER BY until, "personId"`
+  const begun = dayAfter(eraseSince, ANNOUNCED_DAYS) <= today
+  return { due: rows.flatMap(({ personId, isDue }) => (begun && isDue ? personId : [])), announced: rows.length }
 }

@@ -1,13 +1,5 @@
-/** Who is erased from a stored value. */
-export type Erased = {
-  /** Ids of the participations and of the person. */
-  readonly ids: ReadonlySet<string>
-  readonly name: string
-  /** What stands in the place of the name. */
-  readonly pseudonym: string
-  /** Somebody else has the same name: then the name alone says nothing about whom a text means. */
-  readonly shared: boolean
-}
+import type { Erased } from "../schema"
+import { withoutName } from "./without-name"
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value)
@@ -21,6 +13,7 @@ const KEPT = new Set(
     "groupPosition",
   ]),
 )
+const FIELD_NAME = /^[a-z]\w*$/
 /** Fields whose empty value is no text. */
 const NOTHING = new Set(["sex", "rank"])
 
@@ -31,24 +24,30 @@ const emptied = (key: string, value: unknown): unknown => {
 
 /**
  * A stored value (a published plan, a release, what stood on a print) with a pseudonym in the place of one person: their own
- * entry keeps its ids and seats only, and texts that name them name the pseudonym. The shape stays, so stored formats remain
+ * entry keeps its ids and seats only, and texts lose them (`withoutName`). The shape stays, so stored formats remain
  * readable. The same value is returned when the person is not in it.
  */
-export function withoutPerson(value: unknown, who: Erased): unknown {
-  if (typeof value === "string") return who.shared ? value : value.replaceAll(who.name, who.pseudonym)
-  if (Array.isArray(value)) {
-    const [first, second] = value
-    // What stood on a list is kept as [id, name, seat].
-    const own = typeof first === "string" && who.ids.has(first) && second === who.name
-    const items = value.map((item, index) => (own && index === 1 ? who.pseudonym : withoutPerson(item, who)))
-    return items.some((item, index) => item !== value[index]) ? items : value
+export function withoutPerson(stored: unknown, who: Erased): unknown {
+  const inText = withoutName(who)
+  const without = (value: unknown, field: string): unknown => {
+    if (typeof value === "string") return inText(value, field)
+    if (Array.isArray(value)) {
+      const [first, second] = value
+      // What stood on a list is kept as [id, name, seat].
+      const own = typeof first === "string" && who.ids.has(first) && second === who.name
+      const items = value.map((item, index) => (own && index === 1 ? who.pseudonym : without(item, field)))
+      return items.some((item, index) => item !== value[index]) ? items : value
+    }
+    if (!isRecord(value)) return value
+    const id = value.id ?? value.participationId
+    const own = typeof id === "string" && who.ids.has(id) && "name" in value
+    const entries = Object.entries(value).map(([key, inner]): [string, unknown] => {
+      if (own) return [key, key === "name" ? who.pseudonym : KEPT.has(key) ? inner : emptied(key, inner)]
+      if (field === "sortAs" && who.ids.has(key)) return [key, who.pseudonym]
+      // Votes are counted under the names of candidates.
+      return [FIELD_NAME.test(key) ? key : inText(key, ""), without(inner, key)]
+    })
+    return entries.some(([key, inner]) => inner !== value[key]) ? Object.fromEntries(entries) : value
   }
-  if (!isRecord(value)) return value
-  const id = value.id ?? value.participationId
-  const own = typeof id === "string" && who.ids.has(id) && "name" in value
-  const entries = Object.entries(value).map(([key, inner]): [string, unknown] => {
-    if (!own) return [key, withoutPerson(inner, who)]
-    return [key, key === "name" ? who.pseudonym : KEPT.has(key) ? inner : emptied(key, inner)]
-  })
-  return entries.some(([key, inner]) => inner !== value[key]) ? Object.fromEntries(entries) : value
+  return without(stored, "")
 }

@@ -1,113 +1,74 @@
+import { z } from "zod"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { inParts } from "@/lib/people/store/in-parts"
 import type { Tx } from "@/lib/platform/db"
-import { type Erased, withoutPerson } from "../rules/without-person"
+import { withinLimits } from "../rules/within-limits"
+import { detailsPattern } from "../rules/without-name"
+import { withoutPerson } from "../rules/without-person"
+import type { Erased } from "../schema"
+import { mentions } from "./erase-audit"
+import { TEXTS, type Texts } from "./texts"
 
-const inEvents = Prisma.sql`"eventId" IN (SELECT id FROM events)`
-
-/** Frozen values with entries of their own for a person. */
-const FROZEN = [
-  { table: "PlanVersion", column: "snapshot", of: inEvents },
-  {
-    table: "SeatingRelease",
-    column: "snapshot",
-    of: Prisma.sql`"planId" IN (SELECT id FROM "SeatingPlan" WHERE ${inEvents})`,
-  },
-  { table: "PrintRecord", column: "contents", of: inEvents },
-  { table: "LateChange", column: "record", of: inEvents },
-] as const
-
-const ofNotices = Prisma.sql`"noticeId" IN (SELECT id FROM "Notice" WHERE ${inEvents})`
-const ofPeople = Prisma.sql`"participationId" IN (SELECT id FROM "Participation" WHERE ${inEvents})`
-const ofVersions = Prisma.sql`"versionId" IN (SELECT id FROM "PlanVersion" WHERE ${inEvents})`
-const ofMeetings = Prisma.sql`"meetingId" IN (SELECT id FROM "Meeting" WHERE ${inEvents})`
-
-/** Texts of the event in which somebody may have written the name; values of several texts are changed as one. */
-const TEXTS = [
-  { table: "Meeting", columns: ["title", "chairText", "scopeText", "note"], of: inEvents },
-  { table: "AgendaItem", columns: ["title", "speaker"], of: ofMeetings },
-  { table: "Notice", columns: ["title", "body"], of: inEvents },
-  { table: "NoticeRecipient", columns: ["changes"], of: ofNotices },
-  {
-    table: "Presence",
-    columns: ["reason", "substituteName", "decidedByName", "saidByName", "endorsedBy", "decisionNote"],
-    of: ofPeople,
-  },
-  { table: "LateChange", columns: ["subjectName"], of: inEvents },
-  { table: "Itinerary", columns: ["entries", "changes"], of: ofVersions },
-  { table: "Task", columns: ["title", "standard", "result", "doneBy"], of: inEvents },
-  { table: "RunSheet", columns: ["content"], of: ofMeetings },
-  { table: "DutyShift", columns: ["note"], of: inEvents },
-  { table: "ContingencyPlan", columns: ["trigger", "steps"], of: inEvents },
-  {
-    table: "ContingencyNote",
-    columns: ["text", "authorName"],
-    of: Prisma.sql`"planId" IN (SELECT id FROM "ContingencyPlan" WHERE ${inEvents})`,
-  },
-  { table: "Incident", columns: ["place"], of: inEvents },
-  {
-    table: "IncidentEntry",
-    columns: ["who", "text", "authorName"],
-    of: Prisma.sql`"incidentId" IN (SELECT id FROM "Incident" WHERE ${inEvents})`,
-  },
-  { table: "Letter", columns: ["content", "paper"], of: inEvents },
-  { table: "UnitReply", columns: ["content", "authorName"], of: ofPeople },
-  {
-    table: "PhoneCall",
-    columns: ["note"],
-    of: Prisma.sql`"recipientId" IN (SELECT id FROM "NoticeRecipient" WHERE ${ofNotices})`,
-  },
-  { table: "Wording", columns: ["text"], of: inEvents },
-  { table: "GateClosing", columns: ["reason"], of: ofMeetings },
-  { table: "RegisterEntry", columns: ["note"], of: ofMeetings },
-  { table: "Register", columns: ["title"], of: inEvents },
-  { table: "MandateChange", columns: ["basis"], of: ofPeople },
-  {
-    table: "Vote",
-    columns: ["title", "annulledFor"],
-    of: Prisma.sql`"headCountId" IN (SELECT id FROM "HeadCount" WHERE ${inEvents})`,
-  },
-  { table: "Election", columns: ["title", "setup", "annulledFor"], of: inEvents },
-  {
-    table: "CountSheet",
-    columns: ["figures"],
-    of: Prisma.sql`"electionId" IN (SELECT id FROM "Election" WHERE ${inEvents})`,
-  },
-  { table: "AbsenceDecision", columns: ["statement", "deciders"], of: Prisma.sql`true` },
-  { table: "Waiver", columns: ["reason"], of: inEvents },
-] as const
-
-const JSON_COLUMNS = new Set(["changes", "entries", "setup", "figures", "content", "paper"])
-const LIST_COLUMNS = new Set(["steps"])
-const name = (text: string): Prisma.Sql => Prisma.raw(`"${text}"`)
+const quoted = (name: string): Prisma.Sql => Prisma.raw(`"${name}"`)
+/** A text as it stands inside of a JSON string. */
+const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 
 /** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. */
 export async function eraseFromRecords(tx: Tx, eventIds: readonly string[], who: Erased): Promise<void> {
-  const events = Prisma.sql`WITH events AS (SELECT unnest(${[...eventIds]}::text[]) AS id)`
-  for (const { table, column, of } of FROZEN) {
-    const marks = [...who.ids, ...(who.shared ? [] : [inJson(who.name)])]
-    const rows = await tx.$queryRaw<{ id: string; value: unknown }[]>`
-      ${events} SELECT id, ${name(column)} AS value FROM ${name(table)} WHERE ${of}
-        AND EXISTS (SELECT 1 FROM unnest(${marks}::text[]) AS mark WHERE position(mark IN ${name(column)}::text) > 0)`
-    for (const { id, value } of rows) {
-      const without = withoutPerson(value, who)
-      if (without === value) continue
-      await tx.$executeRaw`UPDATE ${name(table)} SET ${name(column)} = ${JSON.stringify(without)}::jsonb WHERE id = ${id}`
-    }
-  }
-  if (who.shared) return
-  for (const { table, columns, of } of TEXTS) {
-    const all = Prisma.join(columns.map((column) => Prisma.sql`${name(column)}::text`))
-    const changed = columns.map((column) =>
-      JSON_COLUMNS.has(column)
-        ? Prisma.sql`${name(column)} = replace(${name(column)}::text, ${inJson(who.name)}, ${inJson(who.pseudonym)})::jsonb`
-        : LIST_COLUMNS.has(column)
-          ? Prisma.sql`${name(column)} = ARRAY(SELECT replace(unnest(${name(column)}), ${who.name}, ${who.pseudonym}))`
-          : Prisma.sql`${name(column)} = replace(${name(column)}, ${who.name}, ${who.pseudonym})`,
-    )
+  await eraseAsSubstitute(tx, eventIds, who)
+  const links = [...who.ids].map((id) => `link:${id}`)
+  await tx.$executeRaw`UPDATE "Presence" SET "saidByName" = ${who.pseudonym} WHERE "saidById" = ANY(${links})`
+  await tx.$executeRaw`UPDATE "RegisterEntry" SET "byName" = ${who.pseudonym}
+    WHERE "participationId" = ANY(${[...who.ids]}) AND "byId" = ANY(${links})`
+  for (const texts of TEXTS) await eraseFromTexts(tx, eventIds, who, texts)
+}
+
+/** Answers that name the person as a substitute belong to whom they stood for. Among namesakes the phone or the approval decides. */
+async function eraseAsSubstitute(tx: Tx, eventIds: readonly string[], who: Erased): Promise<void> {
+  const places = Prisma.sql`"participationId" IN (SELECT id FROM "Participation" WHERE "eventId" = ANY(${[...eventIds]}))`
+  const isMeant = (name: Prisma.Sql, phone: Prisma.Sql) =>
+    Prisma.sql`${name} = ${who.name} AND (NOT ${who.shared} OR ${phone} ~ ${detailsPattern(who)})`
+  const blank = { substituteName: who.pseudonym, substitutePost: "", substitutePhone: "" }
+  await tx.$executeRaw`
+    WITH answers AS (
+      UPDATE "Presence" SET "substituteName" = ${who.pseudonym}, "substitutePost" = '', "substitutePhone" = ''
+      WHERE ${places} AND ("substituteId" = ANY(${[...who.ids]}) OR ${isMeant(quoted("substituteName"), quoted("substitutePhone"))})
+      RETURNING id)
+    UPDATE "UnitReply" SET content = content || ${JSON.stringify(blank)}::jsonb
+    WHERE ${places} AND ("presenceId" IN (SELECT id FROM answers)
+      OR ${isMeant(Prisma.sql`content->>'substituteName'`, Prisma.sql`content->>'substitutePhone'`)})`
+}
+
+async function eraseFromTexts(tx: Tx, eventIds: readonly string[], who: Erased, texts: Texts): Promise<void> {
+  const { table, columns, of } = texts
+  const marks = [...who.ids, who.name, inJson(who.name)]
+  const whole = Prisma.sql`concat_ws(' ', ${Prisma.join(columns.map(quoted))})`
+  // Tables have keys of every shape; a locked row keeps its place.
+  const found = await tx.$queryRaw<{ place: string }[]>`
+    WITH events AS (SELECT unnest(${[...eventIds]}::text[]) AS id), person AS (SELECT unnest(${[...who.ids]}::text[]) AS id)
+    SELECT ctid::text AS place FROM ${quoted(table)} WHERE ${of} AND ${mentions(whole, who, marks)}
+    FOR NO KEY UPDATE`
+  // A snapshot may weigh megabytes.
+  const parts = columns.includes("snapshot") ? found.map((row) => [row]) : inParts(found)
+  for (const part of parts) {
+    const places = part.map(({ place }) => place)
+    const rows = await tx.$queryRaw<{ place: string; fields: Record<string, unknown> }[]>`
+      SELECT ctid::text AS place, (SELECT to_jsonb(chosen) FROM (SELECT ${Prisma.join(columns.map(quoted))}) chosen) AS fields
+      FROM ${quoted(table)} WHERE ctid = ANY(${places}::text[]::tid[])`
+    const changed = rows.flatMap(({ place, fields }) => {
+      const without = rowWithout(fields, who, texts)
+      return without === fields ? [] : { place, fields: without }
+    })
+    if (changed.length === 0) continue
     await tx.$executeRaw`
-      ${events} UPDATE ${name(table)} SET ${Prisma.join(changed)} WHERE ${of} AND position(${who.name} IN concat_ws(' ', ${all})) > 0`
+      UPDATE ${quoted(table)} old SET ${Prisma.join(columns.map((name) => Prisma.sql`${quoted(name)} = fresh.${quoted(name)}`))}
+      FROM jsonb_array_elements(${JSON.stringify(changed)}::jsonb) change,
+        jsonb_populate_record(NULL::${quoted(table)}, change->'fields') fresh
+      WHERE old.ctid = ANY(${places}::text[]::tid[]) AND old.ctid = (change->>'place')::tid`
   }
 }
 
-/** A text as it stands inside of a JSON string. */
-const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
+function rowWithout(fields: Record<string, unknown>, who: Erased, { columns: [first = ""], own, limits }: Texts) {
+  const without = withoutPerson(own ? { ...fields, [first]: own(fields[first], who) } : fields, who)
+  return limits && without !== fields ? withinLimits(z.object({ [first]: limits }), without) : without
+}

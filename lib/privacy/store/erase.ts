@@ -1,14 +1,21 @@
 import { writeAudit } from "@/lib/audit/store"
-import type { Actor } from "@/lib/kernel/actor"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
-import type { Erased } from "../rules/without-person"
-import type { ErasedPerson, PersonAsk } from "../schema"
-import { eraseFromAudit } from "./erase-audit"
+import type { Erased, ErasedPerson, PersonAsk } from "../schema"
+import { eraseFromAudit, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
+
+type Places = WholePerson["participations"]
+
+/** Milliseconds that one erasure may take. */
+const LONGEST = 120_000
+/** A shorter phone number or address says nothing in a text. */
+const SHORTEST_DETAIL = 6
 
 /**
  * Erases a person in every event: their data, seats, answers, links and appointments go. Published versions, releases and what is
@@ -18,29 +25,55 @@ import { eraseFromRecords } from "./erase-records"
 export const erasePerson = (actor: Actor, ask: PersonAsk): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
   inTransaction<Outcome<ErasedPerson, PersonRefusal>>(
     async (tx) => {
-      // Writers of an event take turns; several events are locked in one order.
-      await tx.$queryRaw`SELECT id FROM "Event" WHERE id IN (SELECT other."eventId" FROM "Participation" own
-        JOIN "Participation" other ON other."personId" = own."personId" WHERE own.id = ${ask.participationId})
-        ORDER BY id FOR UPDATE`
+      const place = await tx.participation.findUnique({ where: { id: ask.participationId } })
+      if (place) await lockEvents(tx, await placesOf(tx, place.personId))
       const found = await wholePersonFor(actor, ask, tx)
       return found.ok ? accept(await erase(tx, actor, ask, found.value)) : found
     },
-    { timeoutMs: 120_000 },
+    { timeoutMs: LONGEST },
   )
 
-async function erase(tx: Tx, actor: Actor, { eventId, participationId }: PersonAsk, person: WholePerson) {
+/**
+ * The same for the office's rule, also for somebody on no list. `former`: places they had on lists, which published versions
+ * still hold. False when the person is gone already.
+ */
+export const eraseByRule = async (personId: string, former: Places): Promise<boolean> => {
+  const erased = await inTransaction(
+    async (tx) => {
+      await lockEvents(tx, [...(await placesOf(tx, personId)), ...former])
+      const [person] = await tx.$queryRaw<
+        { name: string }[]
+      >`SELECT name FROM "Person" WHERE id = ${personId} FOR UPDATE`
+      if (!person) return accept(false)
+      const participations = [...(await placesOf(tx, personId)), ...former]
+      const { eventId = null, id = personId } = participations[0] ?? {}
+      await erase(tx, THE_PROGRAM, { eventId, participationId: id }, { personId, name: person.name, participations })
+      return accept(true)
+    },
+    { timeoutMs: LONGEST },
+  )
+  return erased.value
+}
+
+const placesOf = (tx: Tx, personId: string): Promise<Places> =>
+  tx.participation.findMany({ where: { personId }, select: { id: true, eventId: true } })
+
+/** Writers of an event take turns; several events are locked in one order. */
+const lockEvents = (tx: Tx, places: Places): Promise<unknown> =>
+  tx.$queryRaw`SELECT id FROM "Event" WHERE id = ANY(${places.map(({ eventId }) => eventId)}) ORDER BY id FOR UPDATE`
+
+async function erase(
+  tx: Tx,
+  actor: Actor,
+  { eventId, participationId }: { eventId: string | null; participationId: string },
+  person: WholePerson,
+) {
   const participationIds = person.participations.map(({ id }) => id)
-  const eventIds = person.participations.map((one) => one.eventId)
+  const eventIds = [...new Set(person.participations.map((place) => place.eventId))]
   const copies = await handOutsAbout(participationIds, tx)
-  const who: Erased = {
-    ids: new Set([person.personId, ...participationIds]),
-    name: person.name,
-    pseudonym: await nextPseudonym(tx),
-    shared: await isShared(tx, person),
-  }
-  const details = await detailsOf(tx, person.personId)
+  const { who, details } = await tracesOf(tx, person)
   await eraseFromRecords(tx, eventIds, who)
-  await eraseSteps(tx, eventIds, [...who.ids, ...details, ...(who.shared ? [] : [who.name])])
+  await eraseSteps(tx, eventIds, who, [...who.ids, ...details])
   await eraseFromAudit(tx, eventIds, who, details)
   await eraseMessages(tx, participationIds, details)
   await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
@@ -58,9 +91,26 @@ async function erase(tx: Tx, actor: Actor, { eventId, participationId }: PersonA
   return { pseudonym: who.pseudonym, copies }
 }
 
-/** True when the name alone does not say whom a text means: others have it, or it is a part of theirs. */
-const isShared = async (tx: Tx, { personId, name }: WholePerson): Promise<boolean> =>
-  name.length < 2 || (await tx.person.count({ where: { name: { contains: name }, id: { not: personId } } })) > 0
+/** What the person is known by. `details`: phone and email address, whoever else has them too. */
+async function tracesOf(tx: Tx, { personId, participations }: WholePerson) {
+  const { name, phone, email, unit, post } = await tx.person.findUniqueOrThrow({ where: { id: personId } })
+  const details = [phone, email].filter((detail) => detail.length >= SHORTEST_DETAIL)
+  const alike = [{ name: { contains: name } }, { phone: { in: details } }, { email: { in: details } }]
+  const others = await tx.person.findMany({ where: { id: { not: personId }, OR: alike } })
+  const ownOnly = (detail: string): string =>
+    details.includes(detail) && !others.some((other) => other.phone === detail || other.email === detail) ? detail : ""
+  const who: Erased = {
+    ids: new Set([personId, ...participations.map(({ id }) => id)]),
+    name,
+    pseudonym: await nextPseudonym(tx),
+    shared: name.length < 2 || others.some((other) => other.name === name),
+    longerNames: others.flatMap((other) => (other.name !== name && other.name.includes(name) ? other.name : [])),
+    phone: ownOnly(phone),
+    email: ownOnly(email),
+    unitAndPost: `${unit} ${post}`,
+  }
+  return { who, details }
+}
 
 /** Deletes sent and waiting messages to the person. */
 const eraseMessages = (tx: Tx, participationIds: readonly string[], details: readonly string[]): Promise<number> =>
@@ -71,19 +121,13 @@ const eraseMessages = (tx: Tx, participationIds: readonly string[], details: rea
       WHERE position(mark IN payload::text) > 0)`
 
 /** What can still be taken back must not bring the person back. */
-const eraseSteps = (tx: Tx, eventIds: readonly string[], marks: readonly string[]): Promise<number> =>
+const eraseSteps = (tx: Tx, eventIds: readonly string[], who: Erased, marks: readonly string[]): Promise<number> =>
   tx.$executeRaw`
-    DELETE FROM "Step" step WHERE "eventId" = ANY(${[...eventIds]}) AND EXISTS (
-      SELECT 1 FROM unnest(${[...marks]}::text[]) AS mark WHERE position(mark IN concat(words::text, data::text)) > 0)`
+    DELETE FROM "Step" step WHERE "eventId" = ANY(${[...eventIds]})
+      AND ${mentions(Prisma.sql`concat(words::text, data::text)`, who, marks)}`
 
 /** 已删除人员 7: each number is given once. */
 async function nextPseudonym(tx: Tx): Promise<string> {
   const [next] = await tx.$queryRaw<{ number: number }[]>`SELECT nextval('erased_person')::int AS number`
   return wordsFor("zh-CN", "privacy")("pseudonym", { number: next?.number ?? 0 })
-}
-
-/** What identifies the person in any text, whoever else has the same name. */
-async function detailsOf(tx: Tx, id: string): Promise<string[]> {
-  const { phone, email } = await tx.person.findUniqueOrThrow({ where: { id }, select: { phone: true, email: true } })
-  return [phone, email].filter((detail) => detail.length >= 6)
 }

@@ -1,20 +1,38 @@
-import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { dueToErase } from "../queries/due"
-import { erasePerson } from "./erase"
+import { eraseByRule } from "./erase"
 
 /** People erased in one round: each reaches into all published versions of their events. */
 const MOST = 50
 
 export type Kept = { readonly entries: number; readonly people: number }
 
+/** People leave lists in many ways, so that is looked for here. */
+async function noteUnlisted(now: Date): Promise<void> {
+  await db().person.updateMany({ where: { unlistedAt: null, participations: { none: {} } }, data: { unlistedAt: now } })
+  await db().person.updateMany({
+    where: { unlistedAt: { not: null }, participations: { some: {} } },
+    data: { unlistedAt: null },
+  })
+}
+
+/** Places that these persons no longer have on a list, but in a version of its plan. It reads every version, so it is asked once a round. */
+const formerPlaces = async (personIds: readonly string[]) =>
+  personIds.length === 0
+    ? []
+    : db().$queryRaw<{ personId: string; id: string; eventId: string }[]>`
+        SELECT DISTINCT entry->>'personId' AS "personId", entry->>'id' AS id, "eventId"
+        FROM "PlanVersion", jsonb_array_elements(snapshot->'people') entry
+        WHERE entry->>'personId' = ANY(${[...personIds]})
+          AND NOT EXISTS (SELECT 1 FROM "Participation" place WHERE place.id = entry->>'id')`
+
 /**
  * Removes what the office's rules no longer keep: old audit entries, and people whose last event ended long ago. Does nothing
  * while the rules are off. Several servers may do this at once: a person is erased once.
  */
 export async function keepByRule(now: Date): Promise<Kept> {
-  const { auditMonths } = await officeSettingsOf()
+  const { auditMonths, eraseMonths } = await officeSettingsOf()
   let entries = 0
   if (auditMonths > 0) {
     const until = new Date(now)
@@ -22,8 +40,20 @@ export async function keepByRule(now: Date): Promise<Kept> {
     const [gone] = await db().$queryRaw<{ entries: number }[]>`SELECT audit_forget(${until})::int AS entries`
     entries = gone?.entries ?? 0
   }
+  if (eraseMonths > 0) await noteUnlisted(now)
+  const due = (await dueToErase(now)).due.slice(0, MOST)
+  const former = await formerPlaces(due)
   let people = 0
-  for (const person of (await dueToErase(now)).due.slice(0, MOST))
-    if ((await erasePerson(THE_PROGRAM, person)).ok) people += 1
+  for (const personId of due) {
+    // A round takes minutes, in which somebody may be put on a list.
+    if (!(await dueToErase(now)).due.includes(personId)) continue
+    if (
+      await eraseByRule(
+        personId,
+        former.filter((place) => place.personId === personId),
+      )
+    )
+      people += 1
+  }
   return { entries, people }
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { expect, test } from "vitest"
 import { titleLines } from "@/lib/letters/rules/paper"
-import type { LetterPaper } from "@/lib/letters/schema"
+import type { LetterPaper } from "@/lib/letters/schema/paper"
 import { renderPdf } from "@/lib/platform/typst"
 import { isInstalled } from "@/tests/support/installed"
 import { collisions, textOf } from "@/tests/support/pdf-text"

@@ -4,6 +4,7 @@ import { z } from "zod"
 import { printedFormat } from "@/lib/documents/schema/printed"
 import { changesFormat, entriesFormat } from "@/lib/itineraries/schema/itinerary"
 import { planFormat } from "@/lib/itineraries/schema/plan"
+import { paperFormat } from "@/lib/letters/schema/paper"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 
 const stored = (name: string) => JSON.parse(readFileSync(`tests/fixtures/frozen/${name}.json`, "utf8"))
@@ -57,6 +58,13 @@ describe("records of earlier releases", () => {
       entries.map(({ kind: _, ...entry }: { kind: string }) => entry), // The kind was stored, and never read.
     )
     expect(changesFormat.open(changes)).toEqual(changes)
+  })
+
+  it("a signed letter reads whole, and one of a later version is refused as newer", () => {
+    const paper = stored("letter-1")
+    expect(paper.tables).toHaveLength(4)
+    expect(paperFormat.open(paper)).toEqual(paper)
+    expect(paperFormat.read({ ...paper, version: 2 })).toMatchObject({ refusal: { code: "record_newer" } })
   })
 
   it("what stood on a print reads whole; choices were not kept at first", () => {

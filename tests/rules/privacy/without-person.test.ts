@@ -1,7 +1,16 @@
 import { describe, expect, it } from "vitest"
 import { withoutPerson } from "@/lib/privacy/rules/without-person"
 
-const who = { ids: new Set(["p1", "human"]), name: "张伟", pseudonym: "已删除人员 7", shared: false }
+const who = {
+  ids: new Set(["p1", "human"]),
+  name: "张伟",
+  pseudonym: "已删除人员 7",
+  shared: false,
+  longerNames: ["张伟民", "小张伟"],
+  phone: "13712345678",
+  email: "zw@example.cn",
+  unitAndPost: " ",
+}
 const person = (id: string, name: string) => ({
   id,
   personId: `of ${id}`,
@@ -39,6 +48,12 @@ describe("a stored value without one person", () => {
       { seats: [["p1", "张伟", "1排2座"]] },
       { seats: [["p1", "已删除人员 7", "1排2座"]] },
     ],
+    ["a longer name", ["张伟民、小张伟、张伟"], ["张伟民、小张伟、已删除人员 7"]],
+    ["a phone however it is grouped", ["电话13712345678，+86 137-1234 5678"], ["电话***，***"]],
+    ["a longer number", ["913712345678", "137123456789"], ["913712345678", "137123456789"]],
+    ["a field for a phone", { contactPhone: "137 1234 5678" }, { contactPhone: "" }],
+    ["an address, not a longer one", ["ZW@example.cn, a.zw@example.cn."], ["***, a.zw@example.cn."]],
+    ["votes under their name", { candidates: { 张伟: 3, 李娜: 4 } }, { candidates: { "已删除人员 7": 3, 李娜: 4 } }],
     ["values that are no text", { a: [1, null, true, { b: "张伟" }] }, { a: [1, null, true, { b: "已删除人员 7" }] }],
   ])("%s", (_, value, without) => {
     expect(withoutPerson(value, who)).toEqual(without)

@@ -110,7 +110,7 @@ describe("changing an event", () => {
 })
 
 describe("deleting an event", () => {
-  it("takes all that hangs on it, and leaves people, other events and the records", async () => {
+  it("takes all that hangs on it, and leaves people who are needed elsewhere, other events and the records", async () => {
     await db().meeting.update({ where: { id: WORLD.otherMeetingId }, data: { parentId: WORLD.meetingId } })
     await db().occupancy.create({
       data: {
@@ -125,7 +125,6 @@ describe("deleting an event", () => {
         exclusive: true,
       },
     })
-    const people = await db().person.count()
     expect(await deleteEvent(organiser, eventId)).toMatchObject({ ok: true })
     const left = await Promise.all([
       db().event.count(),
@@ -135,7 +134,7 @@ describe("deleting an event", () => {
       db().participation.count(),
       db().person.count(),
     ])
-    expect(left).toEqual([1, 0, 0, 0, 1, people])
+    expect(left).toEqual([1, 0, 0, 0, 1, 2])
     const record = await db().auditEntry.findFirstOrThrow()
     expect(record).toMatchObject({ action: "event.delete", before: { people: 4, meetings: 3, tasks: 1, notices: 1 } })
   })

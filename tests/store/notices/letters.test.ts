@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from "vitest"
 import { raiseDraft } from "@/lib/events/store/draft"
 import { toMinutes } from "@/lib/kernel/interval"
-import { lettersFor, ownLetter } from "@/lib/letters/queries"
+import { ownLetter } from "@/lib/letters/queries"
 import type { LetterKind } from "@/lib/letters/schema"
 import { editLetterAsk } from "@/lib/letters/schema"
 import { letterFile } from "@/lib/letters/store/files"
@@ -12,6 +12,7 @@ import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
 import { NOW, published } from "../publish/flow"
 import { at, type SmallSession, smallSession } from "../publish/session"
+import { letterAsShown } from "./signed-letter"
 
 freshDatabase({ forEachTest: true })
 let session: SmallSession
@@ -19,11 +20,7 @@ beforeEach(async () => {
   session = await smallSession()
 })
 
-async function seen(letterId: string, { organiser, eventId } = session) {
-  const letter = (await lettersFor(organiser, eventId))?.letters.find(({ id }) => id === letterId)
-  if (!letter) throw new Error("no letter")
-  return { ...letter, letterId }
-}
+const seen = (letterId: string, own = session) => letterAsShown(own, letterId)
 async function edit(id: string, ask: object, own = session) {
   const letter = await seen(id, own)
   return editLetter(

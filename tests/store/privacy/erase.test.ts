@@ -12,6 +12,7 @@ import { erasePerson } from "@/lib/privacy/store/erase"
 import { asOwner, freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
+import { tablesWith } from "./traces"
 
 freshDatabase()
 
@@ -23,17 +24,6 @@ beforeEach(async () => {
 })
 
 const ask = (name: string) => ({ eventId: session.eventId, participationId: session.people[name] ?? "" })
-
-/** The tables in which a text stands, wherever in a row it may be. */
-async function tablesWith(text: string): Promise<string[]> {
-  const tables = await asOwner("SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' ORDER BY 1")
-  const found: string[] = []
-  for (const { name } of tables) {
-    const rows = await asOwner(`SELECT 1 FROM "${name}" row WHERE position('${text}' IN row::text) > 0 LIMIT 1`)
-    if (rows.length > 0) found.push(String(name))
-  }
-  return found
-}
 
 describe("a person who is erased", () => {
   it("is nowhere in the database any more, after everything the product does with people", async () => {

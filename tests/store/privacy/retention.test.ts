@@ -1,18 +1,21 @@
 import { beforeEach, expect, it } from "vitest"
+import { deleteEvent } from "@/lib/events/store/remove"
 import { waitingFor } from "@/lib/inbox/queries/waiting"
 import type { UserActor } from "@/lib/kernel/actor"
 import { officeSettings } from "@/lib/office/schema"
 import { updateOfficeSettings } from "@/lib/office/store/settings"
 import { rosterPageFor } from "@/lib/people/queries/roster"
 import { rosterView } from "@/lib/people/schema/roster-view"
+import { deleteParticipants } from "@/lib/people/store/remove"
 import { revealPhone } from "@/lib/people/store/reveal"
 import { db } from "@/lib/platform/db"
 import { dueToErase } from "@/lib/privacy/queries/due"
 import { handOutsAbout } from "@/lib/privacy/queries/hand-outs"
 import { keepByRule } from "@/lib/privacy/store/retention"
 import { asOwner, freshDatabase } from "../../support/database"
-import { accepted, codeOf } from "../publish/flow"
+import { accepted, codeOf, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
+import { tablesWith } from "./traces"
 
 freshDatabase()
 
@@ -93,4 +96,62 @@ it("phones are masked in lists; looking at one is recorded once an hour, and oth
     expect(codeOf(await revealPhone(actor, ask, now))).toBe("no_such_person")
   await set({ maskPhones: false })
   expect(await phones()).toEqual(new Set(["13900000000"]))
+})
+
+/** Gives each of these people one thing outside of events that needs them, up to July 2027. */
+async function useElsewhere(): Promise<void> {
+  const personOf = async (name: string) => (await db().person.findFirstOrThrow({ where: { name } })).id
+  const [from, to] = [day("2027-07-01"), day("2027-07-02")]
+  await db().user.update({ where: { id: session.clerk.id }, data: { personId: await personOf("周海燕") } })
+  const { id: roomId } = await db().room.findFirstOrThrow()
+  const people = { create: { personId: await personOf("王伟") } }
+  await db().booking.create({
+    data: { roomId, title: "例会", startsAt: from, endsAt: to, bookedById: "", bookedByName: "", people },
+  })
+  const appointment = { subjectKind: "PERSON", cause: "APPOINTMENT", causeId: "", title: "调研", exclusive: false }
+  await db().occupancy.create({ data: { ...appointment, subjectId: await personOf("张三"), from, to } })
+  const record = { date: "2027-07-02", meeting: "视察", category: "activity", standing: "absent", approved: false }
+  await db().enteredAttendance.create({
+    data: {
+      ...record,
+      personId: await personOf("赵四"),
+      eventId: session.eventId,
+      reason: "",
+      askedOn: "",
+      byName: "",
+    },
+  })
+}
+const names = async () => (await db().person.findMany({ select: { name: true } })).map(({ name }) => name).sort()
+
+it("a deleted event takes its people along, except those whom something else needs", async () => {
+  await useElsewhere()
+  accepted(await deleteEvent(session.organiser, session.eventId))
+  expect(await names()).toEqual(["周海燕", "张三", "王伟", "赵四"])
+})
+
+it("people on no list are erased months after their last booking, appointment or record", async () => {
+  await set({ eraseMonths: 1 })
+  await db().$executeRaw`UPDATE "OfficeSettings" SET settings = jsonb_set(settings, '{eraseSince}', '"2027-01-01"')`
+  await useElsewhere()
+  accepted(await deleteEvent(session.organiser, session.eventId))
+  for (const today of ["2027-02-01", "2027-08-02"]) expect((await keepByRule(day(today))).people).toBe(0)
+  expect((await dueToErase(day("2027-08-02"))).announced).toBe(3)
+  const both = await Promise.all([keepByRule(day("2027-08-03")), keepByRule(day("2027-08-03"))])
+  expect(both[0].people + both[1].people).toBe(3)
+  expect(await names()).toEqual(["周海燕"])
+})
+
+it("who has left the last list is announced first, and then leaves its published versions too", async () => {
+  await set({ eraseMonths: 1 })
+  await db().$executeRaw`UPDATE "OfficeSettings" SET settings = jsonb_set(settings, '{eraseSince}', '"2027-01-01"')`
+  await published(session)
+  await db().event.update({ where: { id: session.eventId }, data: { endsOn: "2031-01-01" } })
+  await useElsewhere()
+  accepted(await deleteParticipants(session.organiser, { eventId: session.eventId, ids: [session.people.赵四 ?? ""] }))
+  expect((await keepByRule(day("2030-01-01"))).people).toBe(0)
+  expect(await dueToErase(day("2030-01-10"))).toEqual({ due: [], announced: 1 })
+  expect(await tablesWith("赵四")).toContain("PlanVersion")
+  expect((await keepByRule(day("2030-02-02"))).people).toBe(1)
+  expect(await tablesWith("赵四")).toEqual([])
 })

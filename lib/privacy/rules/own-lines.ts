@@ -1,0 +1,30 @@
+import { recordFormat } from "@/lib/late-change/schema/record"
+import { paperFormat } from "@/lib/letters/schema/paper"
+import type { Erased } from "../schema"
+
+/**
+ * A signed letter whose annexes keep of the person's line the number, group and seat. A line without an id is known by the name
+ * and, among namesakes, by unit and post. What cannot be read is returned as it is.
+ */
+export function paperWithout(stored: unknown, who: Erased): unknown {
+  const paper = paperFormat.read(stored)
+  if (!paper.ok) return stored
+  const tables = paper.value.tables.map((table) => {
+    const columnOf = (header: string): number => table.columns.findIndex((column) => column.header === header)
+    const [name, post] = [columnOf("姓名"), columnOf("单位及职务")]
+    const isOwn = (row: readonly string[], at: number): boolean =>
+      table.people
+        ? who.ids.has(table.people[at] ?? "")
+        : row[name] === who.name && (!who.shared || row[post] === who.unitAndPost)
+    const emptied = (cell: string, column: number) => (column === name ? who.pseudonym : column === post ? "" : cell)
+    return { ...table, rows: table.rows.map((row, at) => (isOwn(row, at) ? row.map(emptied) : row)) }
+  })
+  return { ...paper.value, tables }
+}
+
+/** The record of a late change about the person, without its reason and their earlier name and post. */
+export function lateChangeWithout(stored: unknown, who: Erased): unknown {
+  const record = recordFormat.read(stored)
+  if (!record.ok || !who.ids.has(record.value.subject.id)) return stored
+  return { ...record.value, reason: "", details: record.value.details && { name: who.pseudonym, post: "" } }
+}
