@@ -7,6 +7,7 @@ export type PersonAsk = z.output<typeof personAsk>
 /** A file or a print that names a person, or may name them when it was made of a long list. */
 export type HandedOutCopy = {
   readonly id: string
+  readonly eventId: string
   readonly at: Date
   readonly who: string
   readonly action: string

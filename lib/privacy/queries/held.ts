@@ -1,4 +1,3 @@
-import type { Say } from "next-intl"
 import { channelOrder } from "@/lib/channels/schema"
 import { seatWords } from "@/lib/itineraries/rules/change-words"
 import { entriesFormat } from "@/lib/itineraries/schema/itinerary"
@@ -6,7 +5,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { stampOf } from "@/lib/kernel/zoned"
 import { listedPeople } from "@/lib/people/queries/participants"
 import { fieldText } from "@/lib/people/rules/field-text"
 import { maskedPhone } from "@/lib/people/rules/masked-phone"
@@ -17,14 +16,9 @@ import { replyText } from "@/lib/units/rules/replies"
 import { callResult, unitReply } from "@/lib/units/schema"
 import type { HandedOutCopy } from "../schema"
 import { handOutsAbout } from "./hand-outs"
+import { type HeldLine, type LineWords, lineWords } from "./line-words"
 import type { WholePerson } from "./person"
-
-/** One line of the copy: where it belongs, what it is, and what is kept. */
-export type HeldLine = readonly [section: string, item: string, value: string]
-
-const stamp = (at: Date): string => stampOf(at, DEFAULT_ZONE)
-
-type Words = { readonly t: Say<"privacy">; readonly locale: Locale }
+import { rolesOf } from "./roles"
 
 /**
  * Everything the product keeps about a person, as lines to read. `copyText`: a file or print in words. Callers check permissions
@@ -35,10 +29,14 @@ export async function heldAbout(
   locale: Locale,
   copyText: (copy: HandedOutCopy) => string,
 ): Promise<HeldLine[]> {
-  const words: Words = { t: wordsFor(locale, "privacy"), locale }
+  const words = await lineWords(person, locale)
   const ids = person.participations.map(({ id }) => id)
   const copies = (await handOutsAbout(ids)).map(
-    (copy): HeldLine => [words.t("sections.copies"), stamp(copy.at), `${copy.who} ${copyText(copy)}`],
+    (copy): HeldLine => [
+      words.t("sections.copies"),
+      words.stamp(copy.at, copy.eventId),
+      `${copy.who} ${copyText(copy)}`,
+    ],
   )
   const parts = [
     detailsOf(person, words),
@@ -46,7 +44,7 @@ export async function heldAbout(
     answersOf(ids, words),
     othersOf(person, words),
     attendanceHeld(person, words),
-    dutyHeld(ids, words),
+    rolesOf(person, words),
     contactHeld(ids, words),
   ]
   return [...(await Promise.all(parts)).flat(), ...copies]
@@ -68,7 +66,7 @@ export async function heldForDelegate(
 }
 
 /** The person's own fields once, then those of each event. */
-async function detailsOf({ participations }: WholePerson, { t, locale }: Words): Promise<HeldLine[]> {
+async function detailsOf({ participations }: WholePerson, { t, locale }: LineWords): Promise<HeldLine[]> {
   const people = wordsFor(locale, "people")
   const events = await db().event.findMany({
     where: { id: { in: participations.map(({ eventId }) => eventId) } },
@@ -91,7 +89,7 @@ async function detailsOf({ participations }: WholePerson, { t, locale }: Words):
 }
 
 /** What the newest published version of each event says of the person. */
-async function scheduleOf(ids: readonly string[], { t, locale }: Words): Promise<HeldLine[]> {
+async function scheduleOf(ids: readonly string[], { t, locale, joined }: LineWords): Promise<HeldLine[]> {
   const seats = wordsFor(locale, "changes")
   const rows = await db().itinerary.findMany({
     where: { participationId: { in: [...ids] }, version: { number: { not: null } } },
@@ -104,44 +102,65 @@ async function scheduleOf(ids: readonly string[], { t, locale }: Words): Promise
       .open(entries)
       .filter((entry) => !entry.removed)
       .map((entry): HeldLine => {
-        const value = [entry.title, entry.room, entry.seat ? seatWords(entry.seat, seats) : ""]
-          .filter((text) => text !== "")
-          .join("，")
+        const value = joined(entry.title, entry.room, entry.seat ? seatWords(entry.seat, seats) : "")
         return [t("sections.schedule"), stampOf(new Date(entry.startsAt), version.event.zone), value]
       }),
   )
 }
 
-/** Notices with their answers, and leave. */
-async function answersOf(ids: readonly string[], { t, locale }: Words): Promise<HeldLine[]> {
+/** Notices with their answers, leave, and what their calendar was sent. */
+async function answersOf(ids: readonly string[], { t, locale, stamp, joined }: LineWords): Promise<HeldLine[]> {
   const answers = wordsFor(locale, "notices")
   const where = { participationId: { in: [...ids] } }
-  const [notices, said] = await Promise.all([
+  const [notices, presence, invitations] = await Promise.all([
     db().noticeRecipient.findMany({ where, include: { notice: { select: { title: true, createdAt: true } } } }),
     db().presence.findMany({ where, orderBy: { saidAt: "asc" } }),
+    db().invitation.findMany({ where }),
   ])
+  const meetings = await db().meeting.findMany({
+    where: { id: { in: invitations.map(({ meetingId }) => meetingId) } },
+    select: { id: true, title: true },
+  })
   return [
-    ...notices.map(({ notice, readAt }): HeldLine => {
-      const read = readAt ? t("values.read", { time: stamp(readAt) }) : ""
-      return [t("sections.notices"), stamp(notice.createdAt), [notice.title, read].filter(Boolean).join("，")]
+    ...notices.map(({ notice, readAt, participationId }): HeldLine => {
+      const read = readAt ? t("values.read", { time: stamp(readAt, participationId) }) : ""
+      return [t("sections.notices"), stamp(notice.createdAt, participationId), joined(notice.title, read)]
     }),
-    ...said.map(({ saidAt, answer, reason, substituteName, substitutePost, substitutePhone }): HeldLine => {
-      const answered = t("values.answered", { answer: messageOfData(answers, `answers.${answer}`) })
-      const told = [answered, reason, substituteName, substitutePost, substitutePhone]
-      return [t("sections.leave"), stamp(saidAt), told.filter((text) => text !== "").join("，")]
+    ...presence.map((row): HeldLine => {
+      const answered = t("values.answered", { answer: messageOfData(answers, `answers.${row.answer}`) })
+      const value = joined(answered, row.reason, row.substituteName, row.substitutePost, row.substitutePhone)
+      return [t("sections.leave"), stamp(row.saidAt, row.participationId), value]
+    }),
+    ...invitations.map(({ meetingId, email, cancelled }): HeldLine => {
+      const title = meetings.find(({ id }) => id === meetingId)?.title ?? ""
+      return [t("sections.invitations"), email, joined(title, cancelled ? t("values.cancelled") : "")]
     }),
   ]
 }
 
-/** Bookings, seats of earlier sessions, and links. */
-async function othersOf({ personId, participations }: WholePerson, { t }: Words): Promise<HeldLine[]> {
-  const [bookings, history, links] = await Promise.all([
+/** Accounts, bookings, appointments, seats of earlier sessions, and links. */
+async function othersOf(
+  { personId, participations }: WholePerson,
+  { t, stamp, joined }: LineWords,
+): Promise<HeldLine[]> {
+  const [accounts, bookings, appointments, history, links] = await Promise.all([
+    db().user.findMany({ where: { personId }, select: { loginName: true, displayName: true, email: true } }),
     db().booking.findMany({ where: { people: { some: { personId } } }, orderBy: { startsAt: "asc" } }),
+    db().occupancy.findMany({
+      where: { subjectKind: "PERSON", subjectId: personId, cause: "APPOINTMENT" },
+      orderBy: { from: "asc" },
+    }),
     db().seatHistory.findMany({ where: { personId }, orderBy: [{ term: "asc" }, { session: "asc" }] }),
     db().personalLink.findMany({ where: { participationId: { in: participations.map(({ id }) => id) } } }),
   ])
   return [
+    ...accounts.map(
+      (user): HeldLine => [t("sections.account"), user.loginName, joined(user.displayName, user.email ?? "")],
+    ),
     ...bookings.map(({ startsAt, title }): HeldLine => [t("sections.bookings"), stamp(startsAt), title]),
+    ...appointments.map(
+      ({ from, title, confidential }): HeldLine => [t("sections.appointments"), stamp(from), confidential ? "" : title],
+    ),
     ...history.map(
       ({ term, session, row, rows }): HeldLine => [
         t("sections.history"),
@@ -149,17 +168,27 @@ async function othersOf({ personId, participations }: WholePerson, { t }: Words)
         t("values.row", { row, rows }),
       ],
     ),
-    ...links.map(({ createdAt, lastOpenedAt, revokedAt }): HeldLine => {
-      const opened = lastOpenedAt ? t("values.opened", { time: stamp(lastOpenedAt) }) : t("values.neverOpened")
-      return [t("sections.links"), stamp(createdAt), revokedAt ? `${opened}，${t("values.revoked")}` : opened]
+    ...links.map(({ participationId, createdAt, lastOpenedAt, revokedAt }): HeldLine => {
+      const opened = lastOpenedAt
+        ? t("values.opened", { time: stamp(lastOpenedAt, participationId) })
+        : t("values.neverOpened")
+      return [
+        t("sections.links"),
+        stamp(createdAt, participationId),
+        joined(opened, revokedAt ? t("values.revoked") : ""),
+      ]
     }),
   ]
 }
 
-/** Entries of registers, attendance entered by hand, changes of mandate, and what was decided about absences. */
-async function attendanceHeld({ personId, participations }: WholePerson, { t, locale }: Words): Promise<HeldLine[]> {
+/** Cards, entries of registers, attendance entered by hand, changes of mandate, and what was decided about absences. */
+async function attendanceHeld(
+  { personId, participations }: WholePerson,
+  { t, locale, stamp, joined }: LineWords,
+): Promise<HeldLine[]> {
   const where = { participationId: { in: participations.map(({ id }) => id) } }
-  const [entries, mandates, entered, decisions] = await Promise.all([
+  const [cards, entries, mandates, entered, decisions] = await Promise.all([
+    db().checkInCard.findMany({ where }),
     db().registerEntry.findMany({ where, orderBy: { at: "asc" } }),
     db().mandateChange.findMany({ where }),
     db().enteredAttendance.findMany({ where: { personId }, orderBy: { date: "asc" } }),
@@ -167,16 +196,15 @@ async function attendanceHeld({ personId, participations }: WholePerson, { t, lo
   ])
   const word = (namespace: "attendance" | "absences", key: string): string =>
     messageOfData(wordsFor(locale, namespace), key)
-  const line = (when: string, ...told: string[]): HeldLine => [
-    t("sections.attendance"),
-    when,
-    told.filter(Boolean).join(" · "),
-  ]
+  const line = (when: string, ...parts: string[]): HeldLine => [t("sections.attendance"), when, joined(...parts)]
   return [
-    ...entries.map(({ at, kind, way, door }) =>
-      line(stamp(at), word("attendance", `entry.${kind}`), word("attendance", `way.${way}`), door),
+    ...cards.map(() => line("", t("values.card"))),
+    ...entries.map(({ participationId, at, kind, way, door }) =>
+      line(stamp(at, participationId), word("attendance", `entry.${kind}`), word("attendance", `way.${way}`), door),
     ),
-    ...mandates.map(({ at, cause, basis }) => line(stamp(at), word("attendance", `cause.${cause}`), basis)),
+    ...mandates.map(({ participationId, at, cause, basis }) =>
+      line(stamp(at, participationId), word("attendance", `cause.${cause}`), basis),
+    ),
     ...entered.map(({ date, meeting, standing, reason }) =>
       line(date, meeting, word("absences", `standing.${standing}`), reason),
     ),
@@ -186,36 +214,31 @@ async function attendanceHeld({ personId, participations }: WholePerson, { t, lo
   ]
 }
 
-/** Shifts, and leave from them. */
-async function dutyHeld(ids: string[], { locale }: Words): Promise<HeldLine[]> {
-  const t = wordsFor(locale, "duty")
-  const [shifts, leave] = await Promise.all([
-    db().dutyShift.findMany({ where: { holderId: { in: ids } }, orderBy: { startsAt: "asc" } }),
-    db().dutyLeave.findMany({ where: { participationId: { in: ids } } }),
-  ])
-  return [...shifts, ...leave].map((one) => [
-    t("title"),
-    `${stamp(one.startsAt)} – ${stamp(one.endsAt)}`,
-    "role" in one ? messageOfData(t, `roles.${one.role}`) : t("leave"),
-  ])
-}
-
 /** What their unit said, calls to them, and the channels they chose. */
-async function contactHeld(ids: string[], { locale }: Words): Promise<HeldLine[]> {
+async function contactHeld(ids: string[], { locale, stamp }: LineWords): Promise<HeldLine[]> {
   const t = wordsFor(locale, "units")
   const channels = wordsFor(locale, "channels")
   const where = { participationId: { in: ids } }
   const [replies, calls, choices] = await Promise.all([
     db().unitReply.findMany({ where }),
-    db().phoneCall.findMany({ where: { recipient: where, result: { not: "calling" } } }),
+    db().phoneCall.findMany({
+      where: { recipient: where, result: { not: "calling" } },
+      include: { recipient: { select: { participationId: true } } },
+    }),
     db().channelChoice.findMany({ where }),
   ])
   return [
-    ...replies.map(({ at, content }): HeldLine => [t("title"), stamp(at), replyText(unitReply.parse(content), t)]),
+    ...replies.map(
+      ({ participationId, at, content }): HeldLine => [
+        t("title"),
+        stamp(at, participationId),
+        replyText(unitReply.parse(content), t),
+      ],
+    ),
     ...calls.map(
-      ({ at, result, note }): HeldLine => [
+      ({ recipient, at, result, note }): HeldLine => [
         t("calls.title"),
-        stamp(at),
+        stamp(at, recipient.participationId),
         `${t(`calls.results.${callResult.parse(result)}`)} ${note}`,
       ],
     ),

@@ -1,0 +1,161 @@
+import { beforeAll, expect, it } from "vitest"
+import { db } from "@/lib/platform/db"
+import { heldAbout } from "@/lib/privacy/queries/held"
+import { asOwner, freshDatabase } from "../../support/database"
+import { NOW, published } from "../publish/flow"
+import { type SmallSession, smallSession } from "../publish/session"
+
+freshDatabase()
+let session: SmallSession
+beforeAll(async () => {
+  session = await smallSession()
+  await published(session)
+  await db().event.updateMany({ data: { zone: "Europe/Berlin" } })
+  await db().register.create({ data: { eventId: session.eventId, meetingId: session.opening } })
+})
+
+type Ids = { eventId: string; personId: string; participationId: string; meetingId: string; otherId: string }
+
+async function newcomer(name: string): Promise<Ids> {
+  const { eventId, opening: meetingId } = session
+  const { id: personId } = await db().person.create({ data: { name } })
+  const { id } = await db().participation.create({ data: { eventId, personId, category: "STAFF" } })
+  return { eventId, personId, participationId: id, meetingId, otherId: session.people.李龚 ?? "" }
+}
+const copyOf = async ({ eventId, personId, participationId: id }: Ids, locale: "zh-CN" | "en" = "zh-CN") =>
+  (await heldAbout({ personId, name: "", participations: [{ id, eventId }] }, locale, () => "")).map((line) =>
+    line.join(" "),
+  )
+
+const span = { startsAt: NOW, endsAt: new Date(+NOW + 60_000) }
+const answer = { answer: "SUBSTITUTE", saidAt: NOW, saidById: "", saidByName: "" } as const
+const task = (role: string) => (ids: Ids) =>
+  db().task.create({ data: { eventId: ids.eventId, kind: "OTHER", title: "布置", [role]: ids.participationId } })
+const lead = (role: string, area: string) => (ids: Ids) =>
+  db().areaLead.create({ data: { eventId: ids.eventId, area, [role]: ids.participationId } })
+const plan = (role: string) => (ids: Ids) =>
+  db().contingencyPlan.create({
+    data: { eventId: ids.eventId, title: role, trigger: "", reportMinutes: 5, [role]: ids.participationId },
+  })
+
+/** For each column that points at a person: a row with it. */
+const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
+  "AbsenceDecision.personId": ({ personId }) =>
+    db().absenceDecision.create({
+      data: {
+        personId,
+        proposalKey: "",
+        statement: "",
+        outcome: "dismissed",
+        deciders: "",
+        decidedOn: "",
+        byName: "",
+        at: NOW,
+      },
+    }),
+  "AreaLead.backupId": lead("backupId", "seats"),
+  "AreaLead.leaderId": lead("leaderId", "cards"),
+  "AreaLead.ownerId": lead("ownerId", "venue"),
+  "BookingPerson.personId": async ({ personId }) => {
+    const { id: roomId } = await db().room.findFirstOrThrow()
+    const people = { create: { personId } }
+    return db().booking.create({ data: { roomId, title: "例会", ...span, bookedById: "", bookedByName: "", people } })
+  },
+  "ChannelChoice.participationId": ({ participationId }) =>
+    db().channelChoice.create({ data: { participationId, channels: ["mail"] } }),
+  "CheckInCard.participationId": ({ participationId }) =>
+    db().checkInCard.create({ data: { participationId, digest: "" } }),
+  "ContingencyPlan.backupId": plan("backupId"),
+  "ContingencyPlan.ownerId": plan("ownerId"),
+  "DutyLeave.participationId": ({ participationId }) => db().dutyLeave.create({ data: { participationId, ...span } }),
+  "DutyMember.participationId": ({ participationId }) =>
+    db().dutyMember.create({ data: { participationId, role: "staff" } }),
+  "DutyShift.holderId": ({ eventId, participationId: holderId }) =>
+    db().dutyShift.create({ data: { eventId, holderId, role: "staff", plannedAs: "", ...span } }),
+  "EnteredAttendance.personId": ({ personId, eventId }) => {
+    const record = { date: "2027-01-02", meeting: "视察", category: "activity", standing: "absent", approved: false }
+    return db().enteredAttendance.create({
+      data: { personId, eventId, ...record, reason: "", askedOn: "", byName: "" },
+    })
+  },
+  "Invitation.participationId": ({ eventId, participationId, meetingId }) => {
+    const sent = { id: "uid", email: "a@example.cn", sequence: 0, cancelled: false, timing: "", wording: "" }
+    return db().invitation.create({ data: { eventId, participationId, meetingId, ...sent } })
+  },
+  "Itinerary.participationId": ({ participationId, otherId }) =>
+    db().itinerary.updateMany({ where: { participationId: otherId }, data: { participationId } }),
+  "MandateChange.participationId": ({ participationId }) =>
+    db().mandateChange.create({ data: { participationId, cause: "resigned", at: NOW, basis: "" } }),
+  "NoticeRecipient.participationId": ({ participationId, otherId }) =>
+    db().noticeRecipient.updateMany({ where: { participationId: otherId }, data: { participationId } }),
+  "Participation.standsForId": ({ participationId: id, otherId }) =>
+    db().participation.update({ where: { id }, data: { standsForId: otherId } }),
+  "PersonalLink.participationId": ({ participationId }) =>
+    db().personalLink.create({ data: { participationId, tokenHash: "hash" } }),
+  "Presence.participationId": ({ participationId }) => db().presence.create({ data: { participationId, ...answer } }),
+  "Presence.substituteId": ({ participationId, otherId }) =>
+    db().presence.create({ data: { participationId: otherId, substituteId: participationId, ...answer } }),
+  "RegisterEntry.participationId": ({ participationId, meetingId }) => {
+    const entry = { nonce: "n", number: 1, kind: "IN", way: "self", at: NOW, scannedAt: NOW, receivedAt: NOW }
+    return db().registerEntry.create({ data: { participationId, meetingId, ...entry, byId: "", byName: "" } })
+  },
+  "RostrumConfirmation.participationId": ({ participationId, meetingId }) =>
+    db().rostrumConfirmation.create({ data: { participationId, meetingId, at: NOW, byName: "" } }),
+  "SeatHistory.personId": ({ personId }) =>
+    db().seatHistory.create({ data: { personId, term: "第十九届", session: 1, row: 1, rows: 9 } }),
+  "Task.backupId": task("backupId"),
+  "Task.leaderId": task("leaderId"),
+  "Task.ownerId": task("ownerId"),
+  "TaskHelper.participationId": async ({ participationId }) =>
+    db().taskHelper.create({ data: { participationId, taskId: (await db().task.findFirstOrThrow()).id } }),
+  "UnitAgent.participationId": ({ eventId, participationId }) =>
+    db().unitAgent.create({ data: { eventId, participationId, unit: "城关镇代表团", role: "liaison" } }),
+  "UnitReply.participationId": ({ participationId }) =>
+    db().unitReply.create({ data: { participationId, content: { answer: "ATTEND" }, authorName: "", at: NOW } }),
+  "User.personId": ({ personId }) => db().user.update({ where: { id: session.clerk.id }, data: { personId } }),
+}
+const WITHOUT_A_LINE = {
+  "Participation.personId": "the details of each event, which every copy has",
+  "MeetingScope.participationId": "a draft; what is published is in the schedule",
+  "SeatAssignment.participationId": "a draft; what is published is in the schedule",
+}
+
+it("every relation to a person is tried here", async () => {
+  const relations = await asOwner(`
+    SELECT relname || '.' || attname AS name FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid AND relkind = 'r'
+    WHERE attname IN ('personId', 'participationId') OR EXISTS (SELECT 1 FROM pg_constraint
+      WHERE conrelid = attrelid AND attnum = ANY(conkey) AND confrelid IN ('"Person"'::regclass, '"Participation"'::regclass))`)
+  expect(Object.keys({ ...ROWS, ...WITHOUT_A_LINE }).sort()).toEqual(relations.map(({ name }) => name).sort())
+})
+
+it.each(Object.entries(ROWS))("%s is in the person's copy", async (relation, addRow) => {
+  const ids = await newcomer(relation)
+  const before = await copyOf(ids)
+  await addRow(ids)
+  expect((await copyOf(ids)).length).toBeGreaterThan(before.length)
+})
+
+it("so are appointments, and the ballots that name them once they are approved", async () => {
+  const ids = await newcomer("孙立")
+  const { eventId, meetingId, personId: subjectId } = ids
+  const hold = { subjectKind: "PERSON", cause: "APPOINTMENT", causeId: "", title: "调研", exclusive: false }
+  await db().occupancy.create({ data: { ...hold, subjectId, from: span.startsAt, to: span.endsAt } })
+  for (const [state, id] of [
+    ["draft", "县长"],
+    ["approved", "副县长"],
+  ] as const) {
+    const setup = { posts: [{ id, office: "vice", round: "first", seats: 1, candidates: ["孙立"] }] }
+    await db().election.create({ data: { eventId, meetingId, title: "选票", colour: "pink", state, setup } })
+  }
+  expect((await copyOf(ids)).filter((line) => /调研|县长/.test(line))).toEqual([
+    expect.stringMatching(/^个人安排 .* 调研$/),
+    "选举 候选人 选票，副县长",
+  ])
+})
+
+it("times are those of the event's zone, and an English copy has English commas", async () => {
+  const ids = await newcomer("Ada")
+  const saidAt = new Date("2027-01-05T08:00:00Z")
+  await db().presence.create({ data: { ...answer, participationId: ids.participationId, saidAt, reason: "ill" } })
+  expect(await copyOf(ids, "en")).toContainEqual(expect.stringMatching(/^Attendance 2027-01-05 09:00 Answer: .*, ill$/))
+})
