@@ -2,12 +2,14 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { PhoneToCall, type RevealAction } from "@/components/people-table/phone-to-call"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Pager } from "@/components/ui/pager"
 import { Scroller } from "@/components/ui/scroller"
 import type { ReceiptPage } from "@/lib/notices/rules/receipt-page"
 import { type ReceiptView, receiptQuery } from "@/lib/notices/schema/receipt-view"
+import { isMasked } from "@/lib/people/rules/masked-phone"
 import type { Standing } from "@/lib/presence/rules/answer"
 import { EnterDialog } from "./enter-dialog"
 import { ReceiptFilter } from "./receipt-filter"
@@ -28,13 +30,15 @@ type Props = {
   view: ReceiptView
   list: ReceiptPage<ListedReceipt>
   groups: readonly NamedGroup[]
-  phones: boolean
+  eventId: string
+  /** Null: the reader may not see phones. */
+  reveal: RevealAction | null
   mayEnter: boolean
   enter: EnterAction
 }
 
 /** The recipients of a notice one page at a time, at first those who should be phoned. */
-export function ReceiptList({ base, view, list, groups, phones, mayEnter, enter }: Props) {
+export function ReceiptList({ base, view, list, groups, eventId, reveal, mayEnter, enter }: Props) {
   const t = useTranslations("notices")
   const [entering, setEntering] = useState<ListedReceipt | null>(null)
   return (
@@ -48,7 +52,7 @@ export function ReceiptList({ base, view, list, groups, phones, mayEnter, enter 
               <tr>
                 <th scope="col">{t("list.name")}</th>
                 <th scope="col">{t("list.group")}</th>
-                {phones ? <th scope="col">{t("list.phone")}</th> : null}
+                {reveal ? <th scope="col">{t("list.phone")}</th> : null}
                 <th scope="col">{t("list.open")}</th>
                 <th scope="col">{t("list.reach")}</th>
                 {mayEnter ? <th scope="col">{t("list.enter")}</th> : null}
@@ -61,9 +65,21 @@ export function ReceiptList({ base, view, list, groups, phones, mayEnter, enter 
                     {row.name} <span className="font-normal text-ink-2">{row.duty}</span>
                   </td>
                   <td className="max-sm:flex-1 max-sm:basis-2/5 sm:whitespace-nowrap">{row.groupName}</td>
-                  {phones ? (
+                  {reveal ? (
                     <td className="whitespace-nowrap">
-                      {row.phone === "" ? "—" : <a href={`tel:${row.phone}`}>{row.phone}</a>}
+                      {isMasked(row.phone) ? (
+                        <PhoneToCall
+                          reveal={reveal}
+                          eventId={eventId}
+                          id={row.participationId}
+                          name={row.name}
+                          masked={row.phone}
+                        />
+                      ) : row.phone === "" ? (
+                        "—"
+                      ) : (
+                        <a href={`tel:${row.phone}`}>{row.phone}</a>
+                      )}
                     </td>
                   ) : null}
                   <td>

@@ -19,6 +19,7 @@ export type SendAction = Action<typeof noticeInput, SentNotice>
 export type ListedReceipt = Pick<
   ReceiptRow,
   | "recipientId"
+  | "participationId"
   | "name"
   | "groupName"
   | "duty"

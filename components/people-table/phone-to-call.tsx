@@ -12,12 +12,15 @@ export type RevealAction = (ask: { eventId: string; id: string }) => Promise<Out
 export function PhoneToCall({
   reveal,
   name,
+  masked,
   ...ask
 }: {
   reveal: RevealAction
   eventId: string
   id: string
   name: string
+  /** The masked number, where a list shows it. It is then the button. */
+  masked?: string
 }) {
   const t = useTranslations("people.phone")
   const [phone, setPhone] = useState<string | null>(null)
@@ -29,10 +32,10 @@ export function PhoneToCall({
         size="sm"
         busy={busy}
         title={t("recorded")}
-        aria-label={`${t("fetch")} · ${name}`}
+        aria-label={masked ? t("show", { name, phone: masked }) : `${t("fetch")} · ${name}`}
         onClick={() => run(ask)}
       >
-        {t("fetch")}
+        {masked ?? t("fetch")}
       </Button>
     )
   return phone === "" ? (

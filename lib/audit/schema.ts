@@ -13,6 +13,7 @@ export const HAND_OUTS = [
   "audit.export",
   "document.print",
   "event.export",
+  "file.download",
   "notice.links",
   "notice.phone_list",
   "people.export",

@@ -1,7 +1,8 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept } from "@/lib/kernel/outcome"
 import { clientAddress } from "@/lib/platform/client-address"
-import { db, type Tx } from "@/lib/platform/db"
+import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import type { HandOut } from "./schema"
 
 export type AuditRecord = {
@@ -63,3 +64,24 @@ export const handOutRecord = ({ action, people, version, facts, ...record }: Han
 /** Records a file before it is sent. Without the record there is no file. */
 export const recordHandOut = (actor: Actor, given: HandedOut): Promise<void> =>
   writeAudit(db(), actor, handOutRecord(given))
+
+/** Somebody who looks again within this time is not recorded again (milliseconds). */
+const SAME_LOOK = 60 * 60_000
+
+/**
+ * Records what can be asked for again and again, so that it cannot flood the log: once an hour for each actor and subject, or with
+ * "ever" only once. Of several requests at the same time one is recorded.
+ */
+export async function recordLook(tx: Tx, actor: Actor, given: HandedOut, now: Date | "ever"): Promise<void> {
+  const { action, subject } = given
+  const same = { action, subjectKind: subject.kind, subjectId: subject.id, actorId: actorId(actor) }
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${JSON.stringify(same)}, 0))`
+  const lately = now === "ever" ? {} : { at: { gt: new Date(now.getTime() - SAME_LOOK) } }
+  const seen = await tx.auditEntry.findFirst({ where: { ...same, ...lately }, select: { id: true } })
+  if (!seen) await writeAudit(tx, actor, handOutRecord(given))
+}
+
+/** The same in a transaction of its own. */
+export async function recordHandOutOnce(actor: Actor, given: HandedOut, now: Date | "ever"): Promise<void> {
+  await inTransaction(async (tx) => accept(await recordLook(tx, actor, given, now)))
+}

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
-import { ADMINISTRATOR, LINK, makeWorld, sessionOf, tokenOfLink, VISITORS } from "../support/actions/world"
+import { ADMINISTRATOR, LINK, makeWorld, sessionOf, tokenOfLink, VISITORS, WORLD } from "../support/actions/world"
 import { freshDatabase } from "../support/database"
 import { discoverRoutes, type FoundRoute } from "../support/routes/discover"
 import { ROUTES } from "../support/routes/rows"
@@ -121,6 +121,18 @@ describe("whoever takes a file with people in it is in the audit log", () => {
     expect(written, `${name} hands out a file: recordHandOut (lib/audit/store.ts), or say why it need not`).toBe(
       row?.unrecorded ? 0 : 1,
     )
+  })
+
+  it("a task's file is recorded once, however often and however fast it is fetched", async () => {
+    await signIn()
+    const { id: taskId } = await db().task.findFirstOrThrow({ where: { eventId: WORLD.eventId } })
+    const { id: fileId } = await db().taskFile.create({ data: { taskId, name: "名单.xlsx", bytes: Buffer.of(1) } })
+    const route = gets.find(({ name }) => name.endsWith("/files/[fileId]")) as FoundRoute
+    const answers = await Promise.all([1, 2, 3, 4, 5].map(() => ask(route, { params: { fileId } })))
+    expect(answers.map(({ status }) => status)).toEqual(Array(5).fill(200))
+    expect(await db().auditEntry.findMany({ where: { subjectId: fileId } })).toMatchObject([
+      { action: "file.download", subjectTitle: "名单.xlsx" },
+    ])
   })
 
   it("was tried with real files", () => {

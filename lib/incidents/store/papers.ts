@@ -9,10 +9,18 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { refuse } from "@/lib/kernel/outcome"
 import { stampOf } from "@/lib/kernel/zoned"
+import { participantsOf } from "@/lib/people/queries/participants"
 import { wordsFor } from "@/lib/platform/messages"
 import { troubleFor } from "../queries"
 import { contingencyRows, courseRows } from "../rules"
-import type { troublePaperAsk } from "../schema"
+import type { IncidentRecord, troublePaperAsk } from "../schema"
+
+/** Participation ids of those whose name stands in the record, namesakes too. */
+async function namedIn(eventId: string, { title, place, entries }: IncidentRecord): Promise<string[]> {
+  const record = [title, place, ...entries.flatMap(({ who, text, authorName }) => [who, text, authorName])].join("\n")
+  return (await participantsOf(eventId)).flatMap(({ id, name }) => (record.includes(name) ? id : []))
+}
+
 /** The plans, which are needed most when the screens are dark, or the record of one incident. Refusals: no_such_event, nothing_to_print. */
 export async function printTrouble(
   actor: UserActor,
@@ -59,7 +67,7 @@ export async function printTrouble(
         { kind: "facts", rows: contingencyRows(plan, nameOf, t), whole: true },
       ])
   const people = incident
-    ? []
+    ? await namedIn(event.id, incident)
     : [...new Set(plans.flatMap(({ ownerId, backupId }) => [ownerId ?? [], backupId ?? []].flat()))]
   return handOutReport(
     actor,

@@ -1,9 +1,9 @@
 import type { z } from "zod"
-import { recordHandOut } from "@/lib/audit/store"
+import { recordHandOut, recordHandOutOnce } from "@/lib/audit/store"
 import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
 import { CONTENT_TYPES } from "@/lib/documents/store/print"
 import type { PrintMoment } from "@/lib/documents/store/report"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { DelegateActor, UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -11,9 +11,9 @@ import { Recent } from "@/lib/kernel/recent"
 import { aside, runAside } from "@/lib/platform/aside"
 import { asking } from "@/lib/platform/asker"
 import { db } from "@/lib/platform/db"
-import { lettersFor, paperOfLetter } from "../queries"
+import { lettersFor, ownLetter, paperOfLetter } from "../queries"
 import { letterRecipients } from "../rules/draft"
-import type { letterFileAsk } from "../schema"
+import { type LetterContent, letterContent, type letterFileAsk } from "../schema"
 import { type LetterPaper, paperFormat } from "../schema/paper"
 import { letterDocx } from "../templates/docx"
 
@@ -33,6 +33,8 @@ function pdfOfLetter(paper: LetterPaper): Promise<Buffer> {
   return pdf
 }
 
+const listsPeople = ({ annexes }: LetterContent): boolean => annexes.includes("list") || annexes.includes("seats")
+
 const docxAside = runAside("lib/letters/templates/docx", { letterDocx })
 
 async function signedPaper(letterId: string): Promise<LetterPaper | null> {
@@ -40,14 +42,14 @@ async function signedPaper(letterId: string): Promise<LetterPaper | null> {
   return letter?.paper ? paperFormat.open(letter.paper) : null
 }
 
-/** A letter as PDF or for a word processor, or one of its uploads. `draft`: what stands on it while it is not signed. Throws UnreadableRecord. Callers check permissions. */
-export async function letterFile(letterId: string, file: string, draft?: LetterPaper): Promise<PrintedFile | null> {
+/** A letter as PDF or for a word processor, or one of its uploads. `given`: what stands on it; by default what was signed. Throws UnreadableRecord. Callers check permissions. */
+export async function letterFile(letterId: string, file: string, given?: LetterPaper): Promise<PrintedFile | null> {
   const contentType = "application/octet-stream"
   if (file !== "pdf" && file !== "docx") {
     const upload = await db().letterFile.findFirst({ where: { id: file, letterId } })
     return upload && { contentType, bytes: Buffer.from(upload.bytes), fileName: upload.name }
   }
-  const paper = draft ?? (await signedPaper(letterId))
+  const paper = given ?? (await signedPaper(letterId))
   if (!paper) return null
   const fileName = `${paper.title.join("")}.${file}`
   return file === "pdf"
@@ -68,9 +70,7 @@ export async function printLetter(
     letter &&
     (await letterFile(letterId, file, letter.signed ? undefined : await paperOfLetter(letter, desk.ground, now)))
   if (!desk || !letter || !made) return refuse({ code: "nothing_to_print" })
-  const people = letter.annexes.some((annex) => annex === "list" || annex === "seats")
-    ? letterRecipients(letter, desk.ground)
-    : []
+  const people = listsPeople(letter) ? letterRecipients(letter, desk.ground) : []
   await recordHandOut(actor, {
     eventId,
     action: "document.print",
@@ -79,4 +79,42 @@ export async function printLetter(
     version: null,
   })
   return accept(made)
+}
+
+/**
+ * The PDF or an upload of one of a delegate's own letters. A sent letter never changes, so each reader is recorded once: for an
+ * upload, and for a paper with a list of people. Refuses nothing_to_print; throws UnreadableRecord.
+ */
+export async function handOutOwnLetter(
+  delegate: DelegateActor,
+  recipientId: string,
+  file: string,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const letter = file === "docx" ? null : await ownLetter(delegate, recipientId)
+  const paper = letter && file === "pdf" ? await signedPaper(letter.id) : null
+  const made = letter && (await letterFile(letter.id, file, paper ?? undefined))
+  if (!letter || !made) return refuse({ code: "nothing_to_print" })
+  const people = paper ? await peopleOnPaper(letter.id, paper) : []
+  if (!paper || people.length > 0) {
+    const subject = { kind: "file", id: paper ? letter.id : file, title: made.fileName }
+    const { eventId } = delegate
+    await recordHandOutOnce(delegate, { eventId, action: "file.download", subject, people, version: null }, "ever")
+  }
+  return accept(made)
+}
+
+/** Participation ids of those whom the annexes list. For a list that was signed without ids: those the letter was sent to. */
+async function peopleOnPaper(id: string, { tables }: LetterPaper): Promise<string[]> {
+  if (tables.some(({ people }) => people)) return [...new Set(tables.flatMap(({ people = [] }) => people))]
+  if (
+    !listsPeople(
+      letterContent.parse((await db().letter.findUniqueOrThrow({ where: { id }, select: { content: true } })).content),
+    )
+  )
+    return []
+  const copies = await db().noticeRecipient.findMany({
+    where: { notice: { letter: { id } } },
+    select: { participationId: true },
+  })
+  return copies.map(({ participationId }) => participationId)
 }

@@ -1,12 +1,15 @@
 import { eventFor } from "@/lib/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { knownSearchKey } from "@/lib/people/queries/search-keys"
+import { maskedPhone } from "@/lib/people/rules/masked-phone"
 import { db } from "@/lib/platform/db"
 import { mayReadPresence } from "@/lib/presence/policy"
 import { receiptPage } from "../rules/receipt-page"
 import type { ReceiptView } from "../schema/receipt-view"
 import { receiptLines, receiptsFor } from "./receipts"
-/** The receipts of a notice to count, and one page of them in full. Null as for `receiptsFor`. */
+
+/** The receipts of a notice to count, and one page of them in full, with phones masked as the office has set. Null as for `receiptsFor`. */
 export async function receiptDesk(actor: Actor, eventId: string, view: ReceiptView) {
   if (!mayReadPresence(actor) || !(await eventFor(actor, eventId))) return null
   // The plan, or the newest notice before one is published.
@@ -24,5 +27,7 @@ export async function receiptDesk(actor: Actor, eventId: string, view: ReceiptVi
     noticeId,
     page.rows.map(({ participationId }) => participationId),
   )
-  return rows && { noticeId, receipts, page: { ...page, rows } }
+  const shown = (await officeSettingsOf()).maskPhones ? maskedPhone : (phone: string) => phone
+  const masked = rows?.map((row) => ({ ...row, phone: shown(row.phone), substitutePhone: shown(row.substitutePhone) }))
+  return masked ? { noticeId, receipts, page: { ...page, rows: masked } } : null
 }

@@ -122,6 +122,7 @@ export async function receiptRows(
     ...row,
     standing: standingIn(row),
     phone: phones ? phone : "",
+    substitutePhone: phones ? row.substitutePhone : "",
   }))
 }
 

@@ -1,12 +1,18 @@
-import { recordHandOut } from "@/lib/audit/store"
+import { type HandedOut, recordHandOutOnce } from "@/lib/audit/store"
 import { maySeePersonalData } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
-import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 
-/** Somebody who looks again within this time (milliseconds) is not recorded again. */
-const SAME_LOOK = 60 * 60_000
+/** What the audit log keeps of a look at somebody's whole number. `id`: of their participation. */
+export const lookAtPhone = (eventId: string, id: string, name: string): HandedOut => ({
+  eventId,
+  action: "people.reveal",
+  subject: { kind: "participation", id, title: name },
+  people: [id],
+  version: null,
+})
 
 export type RevealRefusal = { readonly code: "no_such_person" }
 
@@ -24,17 +30,6 @@ export async function revealPhone(
   })
   if (!found) return refuse({ code: "no_such_person" })
   const { name, phone } = found.person
-  const subject = { kind: "participation", id, title: name }
-  const seen = await db().auditEntry.findFirst({
-    where: {
-      subjectKind: subject.kind,
-      subjectId: id,
-      action: "people.reveal",
-      actorId: actorId(actor),
-      at: { gt: new Date(now.getTime() - SAME_LOOK) },
-    },
-    select: { id: true },
-  })
-  if (!seen) await recordHandOut(actor, { eventId, action: "people.reveal", subject, people: [id], version: null })
+  await recordHandOutOnce(actor, lookAtPhone(eventId, id, name), now)
   return accept({ phone })
 }

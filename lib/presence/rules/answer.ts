@@ -1,4 +1,5 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { maskedPhone } from "@/lib/people/rules/masked-phone"
 import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
 
 export type Receipt = {
@@ -42,6 +43,10 @@ export function decideAnswer(
   if (ask.answer === "SUBSTITUTE" && (ask.substituteName === "" || ask.substitutePost === ""))
     return refuse({ code: "substitute_needs_name" })
   if (ask.answer === "SUBSTITUTE" && !mayBeRepresented(category)) return refuse({ code: "deputies_attend_in_person" })
+  const before = now ?? NO_ANSWER
+  // The form was filled with the masked number.
+  const phone =
+    ask.substitutePhone === maskedPhone(before.substitutePhone) ? before.substitutePhone : ask.substitutePhone
   const attends = ask.answer === "ATTEND"
   const stands = ask.answer === "SUBSTITUTE"
   const receipt: GivenReceipt = {
@@ -49,10 +54,9 @@ export function decideAnswer(
     reason: attends ? "" : ask.reason,
     substituteName: stands ? ask.substituteName : "",
     substitutePost: stands ? ask.substitutePost : "",
-    substitutePhone: stands ? ask.substitutePhone : "",
+    substitutePhone: stands ? phone : "",
     decision: attends ? null : "PENDING",
   }
-  const before = now ?? NO_ANSWER
   const said = ["answer", "reason", "substituteName", "substitutePost", "substitutePhone"] as const
   const same = before.decision !== "REFUSED" && said.every((field) => before[field] === receipt[field])
   return accept(

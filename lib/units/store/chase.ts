@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/audit/store"
+import { recordLook, writeAudit } from "@/lib/audit/store"
 import type { EventHead } from "@/lib/events/schema"
 import { inEventAs } from "@/lib/events/store/lock"
 import type { Actor } from "@/lib/kernel/actor"
@@ -16,6 +16,7 @@ import { enterAnswerIn } from "@/lib/notices/store/answer"
 import { noticeCopy } from "@/lib/notices/store/open"
 import { remindRows } from "@/lib/notices/store/remind"
 import { tellPeople } from "@/lib/notices/store/tell-people"
+import { lookAtPhone } from "@/lib/people/store/reveal"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -113,7 +114,7 @@ export async function chaseTheSilent(now: Date): Promise<void> {
     await inEventAs(THE_PROGRAM, id, maySendNotices, async (tx, event) => accept(await chaseIn(tx, event, now)))
 }
 
-/** Begins a call, or records what came of it, with the answer it brought. Refusals: no_such_notice, being_called, and as `decideAnswer`. */
+/** Begins a call, which shows the number and is recorded as a look at it, or records what came of it, with the answer it brought. Refusals: no_such_notice, being_called, and as `decideAnswer`. */
 export const recordCall = (
   actor: Actor,
   { eventId, recipientId, result, note, minutes }: z.output<typeof callAsk>,
@@ -131,6 +132,13 @@ export const recordCall = (
       now,
     )
     if (caller && caller.authorId !== actorId(actor)) return refuse({ code: "being_called", name: caller.authorName })
+    if (result === "calling") {
+      const { person } = await tx.participation.findUniqueOrThrow({
+        where: { id: participationId },
+        select: { person: true },
+      })
+      if (person.phone !== "") await recordLook(tx, actor, lookAtPhone(eventId, participationId, person.name), now)
+    }
     if (result === "attends" || result === "leave") {
       const said = await enterAnswerIn(
         tx,

@@ -31,6 +31,7 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
   return {
     recipientId,
     name,
+    participationId: row.participationId,
     category: row.category,
     groupName,
     duty,

@@ -24,6 +24,7 @@ import { receiptQuery, receiptView } from "@/lib/notices/schema/receipt-view"
 import { requireActor } from "@/lib/platform/auth"
 import { askedIn } from "@/lib/presence/queries/asked"
 import { leaveMarks } from "@/lib/presence/queries/leave-rules"
+import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
 import { NoticeTabs } from "./notice-tabs"
@@ -138,7 +139,8 @@ export default async function NoticesPage({ params, searchParams }: Props) {
                 view={view}
                 list={list}
                 groups={groups}
-                phones={phones}
+                eventId={eventId}
+                reveal={phones ? revealPhoneAction : null}
                 mayEnter={board.maySend}
                 enter={enterAnswerAction}
               />

@@ -17,21 +17,23 @@ type Print = (actor: UserActor, when: { now: Date; locale: Locale }) => Promise<
 
 const STATUS: Partial<Record<string, number>> = { not_signed_in: 401, bad_ask: 400, not_allowed: 403, no_files: 403 }
 
+/** Why there is no file, in one sentence. */
+export const refusalAnswer = (code: MessageKey<"documents.refusal">, locale: Locale): Response =>
+  new Response(wordsFor(locale, "documents")(`refusal.${code}`), {
+    status: STATUS[code] ?? 404,
+    headers: { "Content-Type": "text/plain; charset=utf-8" },
+  })
+
 /** The file that `print` makes for the signed-in user, or one sentence. `print`: null when the request is not valid. */
 export async function answerWith(request: Request, print: Print | null): Promise<Response> {
   // Prints are recorded, so prefetching must not cause one.
   if (request.headers.get("sec-purpose")?.includes("prefetch")) return new Response(null, { status: 204 })
   const actor = await currentActor()
   const locale = await currentLocale()
-  const sorry = (code: MessageKey<"documents.refusal">) =>
-    new Response(wordsFor(locale, "documents")(`refusal.${code}`), {
-      status: STATUS[code] ?? 404,
-      headers: { "Content-Type": "text/plain; charset=utf-8" },
-    })
-  if (!actor) return sorry("not_signed_in")
-  if (!print) return sorry("bad_ask")
+  if (!actor) return refusalAnswer("not_signed_in", locale)
+  if (!print) return refusalAnswer("bad_ask", locale)
   const printed = await print(actor, { now: clock.now(), locale }).catch(refuseUnreadable)
-  if (!printed.ok) return sorry(printed.refusal.code)
+  if (!printed.ok) return refusalAnswer(printed.refusal.code, locale)
   return fileAnswer(printed.value)
 }
 

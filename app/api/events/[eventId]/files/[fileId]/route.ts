@@ -1,19 +1,27 @@
+import { recordHandOutOnce } from "@/lib/audit/store"
 import { disposition } from "@/lib/documents/rules/file-name"
 import { incidentPhotoFor } from "@/lib/incidents/queries"
 import { currentActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
 import { taskFileFor } from "@/lib/tasks/queries/tasks"
 import { pictureType } from "@/lib/tasks/rules/task"
 
-/** What was handed in with a task or an incident. Pictures are shown; anything else is only saved. */
+/** What was handed in with a task or an incident, recorded once an hour. Pictures are shown; anything else is only saved. */
 export const GET = route(
-  {},
+  { writes: true },
   async (_: Request, { params }: { params: Promise<{ eventId: string; fileId: string }> }) => {
     const actor = await currentActor()
     if (!actor) return new Response(null, { status: 401 })
     const { eventId, fileId } = await params
     const file = (await taskFileFor(actor, eventId, fileId)) ?? (await incidentPhotoFor(actor, eventId, fileId))
     if (!file) return new Response(null, { status: 404 })
+    const subject = { kind: "file", id: fileId, title: file.name }
+    await recordHandOutOnce(
+      actor,
+      { eventId, action: "file.download", subject, people: [], version: null },
+      clock.now(),
+    )
     const type = pictureType(file.bytes)
     const name = /\.\w{1,8}$/.test(file.name) ? file.name : `${file.name}.bin`
     const headers = {
