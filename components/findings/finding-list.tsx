@@ -65,7 +65,7 @@ function Line({
   const { finding, text, cure } = line
   const { waived } = finding
   const taken = editable && cure ? cure : null
-  const waiver = waiving && { eventId: event.id, findingKey: finding.key, text, actions: waiving }
+  const waiver = waiving && { eventId: event.id, findingKey: waived?.findingKey ?? finding.key, text, actions: waiving }
   return (
     <li className="flex flex-wrap items-start gap-x-3 gap-y-1 border-line-2 border-b px-4 py-3 last:border-b-0">
       {waived ? <Badge>{t("waived")}</Badge> : <SeverityBadge severity={finding.severity} />}

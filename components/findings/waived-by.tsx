@@ -3,7 +3,12 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, type Zone } from "@/lib/kernel/zoned"
 
 /** `until`: null = without end. */
-export type Waiver = { readonly userName: string; readonly reason: string; readonly until: Date | null }
+export type Waiver = {
+  readonly findingKey: string
+  readonly userName: string
+  readonly reason: string
+  readonly until: Date | null
+}
 
 /** Who waived a finding, why, and the last day the waiver covers. */
 export function WaivedBy({ waiver: { userName, reason, until }, zone }: { waiver: Waiver; zone: Zone }) {

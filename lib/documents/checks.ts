@@ -1,20 +1,23 @@
 import { detailChecks } from "@/lib/findings/rules/details"
 import { defineChecks } from "@/lib/findings/rules/find"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { type StagePart, stagesWithin } from "@/lib/seating/checks"
 import type { StalePrints } from "./schema/printed"
 
-/** Printed cards and lists that differ from the latest approved or published plan. */
+/** Printed cards and lists that differ from the latest approved or published plan. Lists alone are a warning. */
 export const printChecks = defineChecks({
   noun: "documents",
   needs: ["prints"],
   words: "documents",
   checks: {
-    printed_before_change: { severity: "warning", source: "handbook 55–57, 63", mendedAt: "print" },
+    printed_before_change: { severity: "blocksGate", source: "handbook 55–57, 63", mendedAt: "print" },
   },
   find: ({ prints }: { prints: readonly StalePrints[] }) =>
-    prints.map(({ meetingId, title, cards, sheets }) => ({
+    prints.map(({ meetingId, title, cards, sheets, marks }) => ({
       code: "printed_before_change" as const,
-      key: `printed_before_change:${meetingId}:${cards}:${sheets}`,
+      key: `printed_before_change:${meetingId}:${fingerprint(marks.join())}`,
+      members: { of: "", each: marks },
+      severity: cards > 0 ? undefined : ("warning" as const),
       meetingIds: [meetingId],
       at: null,
       sentence: { key: "findings.printed_before_change", values: { meeting: title, cards, sheets } },

@@ -48,6 +48,8 @@ export type Found<Code extends string = string> = {
   readonly code: Code
   /** Identifies the finding. The key changes when the situation changes, so a waiver never covers a new situation. */
   readonly key: string
+  /** The people or things it is about, at least one, and `of` all else that makes its situation. With fewer, a waiver still holds. */
+  readonly members?: { readonly of: string; readonly each: readonly string[] }
   /** The meetings concerned, most relevant first. */
   readonly meetingIds: readonly string[]
   /** When it happens (minutes since the epoch); null = not scheduled yet. */
@@ -70,6 +72,9 @@ export type Found<Code extends string = string> = {
   /** Computed only when the finding is shown with its cures. */
   readonly cures?: () => readonly Cure[]
 }
+
+/** What a waiver, or a signature at a gate, was given for: a finding's key and the marks of its members (rules/cover.ts). */
+export type Cover = { readonly findingKey: string; readonly members: readonly string[] }
 
 /**
  * The checks of one noun, found by one rule. `needs`: the parts of the snapshot the rule reads; without them it is

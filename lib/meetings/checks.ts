@@ -75,7 +75,8 @@ const ofAgenda: DetailChecks<PlanPart & EventPart> = {
         most > 0 &&
         hitForAll(
           long.map(({ speaker }) => speaker),
-          { values: { most }, also: String(long.map(({ minutes }) => minutes)) },
+          { values: { most } },
+          long.map(({ minutes }) => String(minutes)),
         )
       )
     }),

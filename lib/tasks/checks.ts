@@ -85,10 +85,10 @@ const tasksThat =
         task: { area, ownerId },
         meeting,
       } = own[0] as Open
-      const also = own.map(({ task }) => task.id + task.dueAt).join()
       return hitForAll(
         own.map(({ task }) => task.title),
-        { meeting, area, ownerId: ownerId ?? undefined, also, values: { owner: ownerNameIn(part, ownerId) } },
+        { meeting, area, ownerId: ownerId ?? undefined, values: { owner: ownerNameIn(part, ownerId) } },
+        own.map(({ task }) => task.id + task.dueAt),
       )
     })
 

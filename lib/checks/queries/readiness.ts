@@ -18,7 +18,7 @@ export async function readinessIn(event: EventHead, tx?: Tx) {
     client.gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
   ])
   const rows = readinessRows(snapshot, findings, leads)
-  return { snapshot, findings, rows, gates: gatesOf(rows, closings, event.zone) }
+  return { snapshot, findings, rows, gates: gatesOf(rows, closings, event.zone, snapshot.now) }
 }
 
 /** The same for a user, with names, and the waivers that cover nothing any more. Null when they may not read findings. */
@@ -29,7 +29,7 @@ export async function readinessFor(actor: Actor, eventId: string) {
     readinessIn(access.event),
     db().waiver.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
   ])
-  const covered = new Set(board.findings.flatMap(({ key, waived }) => (waived ? key : [])))
+  const covered = new Set(board.findings.flatMap(({ waived }) => waived?.findingKey ?? []))
   const { people, numberOf } = indexRoster(board.snapshot.plan.participants)
   return {
     ...access,

@@ -1,4 +1,5 @@
 import type { EventHead } from "@/lib/events/schema"
+import { coverAmong } from "@/lib/findings/rules/cover"
 import { type Chosen, type FindMemory, findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
 import { Recent } from "@/lib/kernel/recent"
@@ -132,6 +133,6 @@ export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPla
 }
 
 async function withWaivers(event: EventHead, findings: readonly Finding[], tx: Tx): Promise<JudgedFinding[]> {
-  const waivers = await waiversInForce(event.id, tx)
-  return findings.map((one) => ({ ...one, waived: waivers.get(one.key) ?? null }))
+  const waiverOf = coverAmong([...(await waiversInForce(event.id, tx)).values()])
+  return findings.map((finding) => ({ ...finding, waived: waiverOf(finding) ?? null }))
 }

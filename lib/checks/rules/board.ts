@@ -63,10 +63,17 @@ function cellOf<F extends Judged>(
 }
 
 /** Whether checks have had something to look at in an area, so that their silence means something. */
-function wasChecked(area: WorkArea, meetingId: string, { stages, papers, notices, texts }: EventSnapshot): boolean {
+function wasChecked(
+  area: WorkArea,
+  meetingId: string,
+  { stages, papers, notices, texts, sheets }: EventSnapshot,
+): boolean {
   if (area === "seats") return stages.some((stage) => stage.meetingId === meetingId && stage.seated)
   if (area === "cards") return papers.withCards.includes(meetingId)
-  if (area === "script") return texts.some((text) => text.meetingId === meetingId && text.kind === "script")
+  if (area === "script")
+    return [...sheets, ...texts.filter(({ kind }) => kind === "script")].some(
+      (script) => script.meetingId === meetingId,
+    )
   return area === "notice" ? notices.firstSentAt !== null : area === "people" || area === "venue"
 }
 

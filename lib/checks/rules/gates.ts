@@ -1,7 +1,10 @@
+import { z } from "zod"
+import { coverAmong, coverOf } from "@/lib/findings/rules/cover"
+import type { Finding } from "@/lib/findings/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, instantOf, midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { beginsTogether } from "@/lib/meetings/schema/kinds"
 import { EVENT_ROW, isRed, type ReadinessCell, type ReadinessRow } from "./board"
 
@@ -12,19 +15,36 @@ export type GateClosed = {
   readonly gate: string
   readonly startsAt: Date
   readonly redKeys: readonly string[]
+  readonly redMembers?: unknown
   readonly reason: string
   readonly at: Date
   readonly byName: string
 }
 
+/** What a signature keeps of the red findings it is given for. */
+export const signedFor = (reds: readonly Finding[]) => ({
+  redKeys: reds.map(({ key }) => key),
+  redMembers: Object.fromEntries(reds.flatMap((red) => (red.members ? [[red.key, coverOf(red).members]] : []))),
+})
+
+const redMembers = z.record(z.string(), z.array(z.string())).catch({})
+
+/** The other way round: what a signature covers. */
+export function coversOfGate(signed: Pick<GateClosed, "redKeys" | "redMembers">) {
+  const members = redMembers.parse(signed.redMembers)
+  return signed.redKeys.map((findingKey) => ({ findingKey, members: members[findingKey] ?? [] }))
+}
+
 /**
  * The gates of all meetings, by time (handbook §0.3 no. 38). What is red for the whole event is red for each. A signature covers
- * the reds it was given for and the time the meeting had: a new red or a new time opens the gate again.
+ * the reds it was given for and the time the meeting had: a new red or a new time opens the gate again. Once its time is over
+ * (the eve has ended or the next gate is due; the meeting has begun) a gate stays as it was signed. `now` is in minutes.
  */
 export function gatesOf<F extends ReadinessCell["findings"][number]>(
   rows: readonly ReadinessRow<F>[],
   closings: readonly GateClosed[],
   zone: Zone,
+  now: number,
 ) {
   const general = rows.find(({ id }) => id === EVENT_ROW)?.cells ?? []
   const gates = rows.flatMap((row) => {
@@ -42,7 +62,10 @@ export function gatesOf<F extends ReadinessCell["findings"][number]>(
       const signed = closings.find(
         (one) => one.meetingId === row.id && one.gate === gate && toMinutes(one.startsAt) === meeting.from,
       )
-      const closed = signed !== undefined && keys.every((key) => signed.redKeys.includes(key))
+      const overAt = gate === "eve" ? Math.min(toMinutes(midnightOf(start, zone)), meeting.from - 120) : meeting.from
+      const closed =
+        signed !== undefined &&
+        (now >= overAt || reds.map(({ finding }) => finding).every(coverAmong(coversOfGate(signed))))
       return { row, gate, start, dueAt, reds, signed, closed, seen: fingerprint([meeting.from, ...keys].sort().join()) }
     })
   })

@@ -7,11 +7,12 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { readinessIn } from "../queries/readiness"
 import { forgetFindings } from "../queries/stream"
+import { signedFor } from "../rules/gates"
 import type { closeGateAsk, limitsAsk } from "../schema/asks"
 
 /**
- * Closes a gate in the actor's name. With red findings it takes a reason. Refusals: no_such_meeting, gate_looks_different,
- * gate_has_reds, and those of `lockForDay`.
+ * Closes a gate in the actor's name. With red findings it takes a reason. Refusals: no_such_meeting, gate_looks_different
+ * (also when it is closed already), gate_has_reds, and those of `lockForDay`.
  */
 export const closeGate = (
   actor: Actor,
@@ -21,15 +22,15 @@ export const closeGate = (
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     const found = (await readinessIn(event, tx)).gates.find((one) => one.row.id === meetingId && one.gate === gate)
     if (!found) return refuse({ code: "no_such_meeting" })
-    if (found.seen !== seen) {
+    if (found.closed || found.seen !== seen) {
       forgetFindings(eventId)
       return refuse({ code: "gate_looks_different" })
     }
     const count = found.reds.length
     if (count > 0 && reason.length < 2) return refuse({ code: "gate_has_reds", count })
     const signed = {
+      ...signedFor(found.reds.map(({ finding }) => finding)),
       startsAt: found.start,
-      redKeys: found.reds.map(({ finding }) => finding.key),
       reason,
       at,
       byName: actor.name,

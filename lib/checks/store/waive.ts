@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/audit/store"
 import { type DraftRefusal, lockDraft } from "@/lib/events/store/draft"
+import { coverOf } from "@/lib/findings/rules/cover"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inForce, waiverEnd } from "@/lib/occupancy/rules/waiver"
@@ -12,7 +13,7 @@ export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } 
 
 /**
  * 注明理由: waives a finding of any noun with a reason and an end, in the actor's name. For those who run the event.
- * Covers only this finding: any change makes it open again. Refuses `no_such_finding` when it has changed or
+ * Covers only this finding: any change but the loss of members makes it open again. Refuses `no_such_finding` when it has changed or
  * disappeared, and `waiver_end_passed` when the end is before `now`.
  */
 export const waiveFinding = (
@@ -25,10 +26,11 @@ export const waiveFinding = (
     if (!locked.ok) return locked
     const { event } = locked.value
     const { findings } = await findingStream(event, tx)
-    if (!findings.some(({ key }) => key === findingKey)) return refuse({ code: "no_such_finding" })
+    const finding = findings.find(({ key }) => key === findingKey)
+    if (!finding) return refuse({ code: "no_such_finding" })
     const until = waiverEnd(day, event)
     if (!inForce({ until }, now)) return refuse({ code: "waiver_end_passed" })
-    const who = { userId: actorId(actor), userName: actor.name, reason, until }
+    const who = { userId: actorId(actor), userName: actor.name, reason, until, members: [...coverOf(finding).members] }
     const where = { eventId_findingKey: { eventId, findingKey } }
     await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who }, update: who })
     await writeAudit(tx, actor, {

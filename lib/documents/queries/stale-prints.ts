@@ -4,7 +4,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { Paper } from "../rules/paper"
-import { staleOf } from "../rules/printed/stale"
+import { staleCounts, staleOf } from "../rules/printed/stale"
 import { planOfRelease } from "../rules/release-plan"
 import type { DocumentAsk } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
@@ -20,11 +20,10 @@ export type StaleMeeting = ReturnType<typeof staleOf> & {
 
 /** How many cards and sheets of each meeting are outdated. See staleMeetings. */
 export const stalePrints = async (event: EventHead, tx: Tx = db()): Promise<StalePrints[]> =>
-  (await staleMeetings(event, tx)).map(({ meetingId, title, cards, sheets }) => ({
+  (await staleMeetings(event, tx)).map(({ meetingId, title, ...stale }) => ({
     meetingId,
     title,
-    cards: cards.print.length + cards.remove.length,
-    sheets: sheets.length,
+    ...staleCounts(stale),
   }))
 
 /**

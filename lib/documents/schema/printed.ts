@@ -51,5 +51,5 @@ export type PrintedRecord = {
  */
 export type StaleSheet = { print: PrintedRecord; people: number; names: string[]; earlier: number }
 
-/** Prints of one meeting that no longer match the latest approved or published plan. */
-export type StalePrints = { meetingId: string; title: string; cards: number; sheets: number }
+/** Prints of one meeting that no longer match the latest approved or published plan. `marks`: a fingerprint of each. */
+export type StalePrints = { meetingId: string; title: string; cards: number; sheets: number; marks: readonly string[] }

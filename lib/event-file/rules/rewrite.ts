@@ -1,6 +1,4 @@
 import { eventSettings } from "@/lib/events/schema"
-import type { Finding } from "@/lib/findings/schema"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { daysLater } from "@/lib/kernel/zoned"
 import { seatingSettings } from "@/lib/seating/schema"
@@ -175,18 +173,3 @@ export function withoutPersonalData(given: FileTables): FileTables {
     })),
   }
 }
-
-/** What names a finding in a file: what it says, because its key is made of ids. */
-export const findingSignature = ({ code, about, at, area, sentence }: Finding): string =>
-  `${code}:${fingerprint(JSON.stringify([about, at, area, sentence]))}`
-
-/** Waivers and signatures at gates for the same findings under other names. Waivers for none of them are left out. */
-export const withFindingsAs = (
-  { Waiver, GateClosing }: FileTables,
-  names: ReadonlyMap<string, string>,
-): Pick<FileTables, "Waiver" | "GateClosing"> => ({
-  Waiver: [...new Map(Waiver.map((one) => [names.get(one.findingKey), one]))].flatMap(([findingKey, one]) =>
-    findingKey ? { ...one, findingKey } : [],
-  ),
-  GateClosing: GateClosing.map((one) => ({ ...one, redKeys: one.redKeys.map((key) => names.get(key) ?? key) })),
-})

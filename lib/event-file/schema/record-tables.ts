@@ -157,6 +157,7 @@ export const RECORD_TABLES = {
     at: instant,
     byName: text,
   }),
+  PrintedBadge: rows({ participationId: of("Participation"), mark: named }),
   GateClosing: rows({
     meetingId: of("Meeting"),
     gate: z.enum(GATES),

@@ -11,7 +11,8 @@ import { pick } from "@/lib/kernel/pick"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { findingSignature, withFindingsAs, withoutPersonalData } from "../rules/rewrite"
+import { withoutPersonalData } from "../rules/rewrite"
+import { signedInFile } from "../rules/signed"
 import { type EventFile, type exportEventAsk, FILE_VERSION, LARGEST_FILE_MB } from "../schema/file"
 import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
 
@@ -70,7 +71,11 @@ export async function exportEvent(
   const read = await readTablesOf(eventId)
   const findings =
     read.Waiver.length + read.GateClosing.length > 0 ? (await findingStream(access.event, db())).findings : []
-  const whole = { ...read, ...withFindingsAs(read, new Map(findings.map((one) => [one.key, findingSignature(one)]))) }
+  const [waivers, closings] = await Promise.all([
+    db().waiver.findMany({ where: { eventId } }),
+    db().gateClosing.findMany({ where: { meeting: { eventId } } }),
+  ])
+  const whole = { ...read, ...signedInFile(read, findings, waivers, closings) }
   const office = pick(await officeSettingsOf(), ["ownDays", "severities"])
   const file: EventFile = {
     format: "huiwu-event",

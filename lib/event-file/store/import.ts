@@ -14,7 +14,8 @@ import { newId } from "@/lib/platform/new-id"
 import { Unreadable } from "@/lib/platform/xlsx/limits"
 import { openZip } from "@/lib/platform/xlsx/zip"
 import { parseEventFile, rowsIn } from "../rules/read"
-import { findingSignature, forNextTime, withFindingsAs, withNewIds } from "../rules/rewrite"
+import { forNextTime, withNewIds } from "../rules/rewrite"
+import { signedFromFile } from "../rules/signed"
 import { type EventFile, LARGEST_FILE_MB, type NextTime } from "../schema/file"
 import { FILE_TABLES, type FileTable, type FileTables } from "../schema/tables"
 import { columnList, PACKED_NAME } from "./export"
@@ -152,7 +153,7 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
         tables.Waiver.length + tables.GateClosing.length > 0
           ? (await findingStream(opened.value.event, tx)).findings
           : []
-      const signed = withFindingsAs(tables, new Map(findings.map((one) => [findingSignature(one), one.key])))
+      const signed = signedFromFile(tables, findings)
       for (const table of ["Waiver", "GateClosing"] as const) {
         const written = await insertTable(tx, table, signed[table])
         if (!written.ok) return written

@@ -7,8 +7,8 @@ import type { Check, CheckSet, Found } from "../schema"
 export type EventPart = { readonly event: EventHead }
 export type NowPart = { readonly now: number }
 
-/** One case of a check. Its key is made of its meeting's time, its values and `also`: when any of them changes, a waiver ends. */
-export type DetailHit = Pick<Found, "area" | "ownerId" | "evidence" | "mend" | "severity"> & {
+/** One case of a check. Its key is made of its meeting's time, its values and `also`: when any of them changes, a waiver ends (but see `hitForAll`). */
+export type DetailHit = Pick<Found, "area" | "ownerId" | "evidence" | "mend" | "severity" | "members"> & {
   readonly meeting?: { readonly id: string; readonly title: string; readonly from: number | null }
   readonly values?: Sentence["values"]
   readonly also?: string
@@ -44,8 +44,11 @@ export const detailChecks = <Snapshot extends object>(
 
 const NAMED = 5
 
-/** One case for all these people or things, however many they are, with the values `names`, `count` and `more`. None for none. */
-export function hitForAll(names: readonly string[], hit: DetailHit = {}): DetailHit[] {
+/**
+ * One case for all these people or things, however many they are, with the values `names`, `count` and `more`. None for none.
+ * A waiver holds while they become fewer. `states`: for each name, what else has to stay as it is.
+ */
+export function hitForAll(names: readonly string[], hit: DetailHit = {}, states?: readonly string[]): DetailHit[] {
   if (names.length === 0) return []
   const values = {
     ...hit.values,
@@ -53,5 +56,9 @@ export function hitForAll(names: readonly string[], hit: DetailHit = {}): Detail
     count: names.length,
     more: String(names.length > NAMED),
   }
-  return [{ ...hit, values, also: `${hit.also} ${names}` }]
+  const members = {
+    of: JSON.stringify([hit.values, hit.also]),
+    each: states ? names.map((name, at) => `${name} ${states[at]}`) : names,
+  }
+  return [{ ...hit, values, members, also: `${hit.also ?? states} ${names}` }]
 }

@@ -1,13 +1,14 @@
+import type { Cover } from "@/lib/findings/schema"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { inForce } from "../rules/waiver"
 
 /** Who waived a finding, why, when, and until when (null = without end). */
-export type WaivedBy = { reason: string; userName: string; at: Date; until: Date | null }
+export type WaivedBy = Cover & { reason: string; userName: string; at: Date; until: Date | null }
 
 /**
  * The waivers of an event that are valid now, by the key of the finding. A waiver ends on its date, or when the finding
- * changes and gets a new key. Callers check permissions.
+ * changes by more than losing members. Callers check permissions.
  */
 export async function waiversInForce(
   eventId: string,
@@ -18,6 +19,9 @@ export async function waiversInForce(
   return new Map(
     rows
       .filter((row) => inForce(row, now))
-      .map(({ findingKey, reason, userName, createdAt: at, until }) => [findingKey, { reason, userName, at, until }]),
+      .map(({ findingKey, members, reason, userName, createdAt: at, until }) => [
+        findingKey,
+        { findingKey, members, reason, userName, at, until },
+      ]),
   )
 }

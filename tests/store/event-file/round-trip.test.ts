@@ -1,6 +1,9 @@
 import { beforeAll, expect, test } from "vitest"
+import { readinessIn } from "@/lib/checks/queries/readiness"
 import { findingStream } from "@/lib/checks/queries/stream"
-import { waiveFinding } from "@/lib/checks/store/waive"
+import { closeGate } from "@/lib/checks/store/gates"
+import { unwaiveFinding, waiveFinding } from "@/lib/checks/store/waive"
+import { OPERATOR } from "@/lib/cli/account"
 import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
 import type { FileTable } from "@/lib/event-file/schema/tables"
 import { FILE_TABLES, fileColumns } from "@/lib/event-file/schema/tables"
@@ -120,3 +123,48 @@ test("a waiver holds for the same finding in the copy", async () => {
   expect(copy?.key).not.toBe(findingKey)
   expect(copy?.waived).toMatchObject({ reason: "会上推定主持人" })
 })
+
+test("a waiver and a signature hold while their people become fewer, also in the copy, but not for a new one", async () => {
+  const deputies = await db().participation.findMany({ where: { eventId, category: "DEPUTY" }, take: 4 })
+  const { personId: lastId = "" } = deputies.pop() ?? {}
+  for (const [at, { id, personId }] of deputies.entries()) {
+    await db().person.update({ where: { id: personId }, data: { name: `张?${at}` } })
+    await db().participation.update({ where: { id }, data: { groupId: null } })
+  }
+  const stateOf = async (id: string) => {
+    const { gates, findings } = await readinessIn(((await eventFor(OPERATOR, id)) as EventAccess).event, db())
+    return { gate: gates[0], loose: findings.find(({ code }) => code === "without_delegation") }
+  }
+  const covered = async (id: string) => {
+    const { gate, loose } = await stateOf(id)
+    return { closed: gate?.closed, waived: loose?.waived?.reason, count: loose?.sentence.values.count }
+  }
+  const removeOne = async (id: string) => {
+    const where = { eventId: id, groupId: null, person: { name: { startsWith: "张?" } } }
+    const { id: first } = await db().participation.findFirstOrThrow({ where })
+    await db().participation.delete({ where: { id: first } })
+  }
+  const { gate, loose } = await stateOf(eventId)
+  const reason = "会前核实"
+  accepted(await waiveFinding(organiser, waiveAsk.parse({ eventId, findingKey: loose?.key, reason }), NOW))
+  const signing = { eventId, meetingId: gate?.row.id ?? "", gate: "eve", seen: gate?.seen ?? "", reason } as const
+  accepted(await closeGate(organiser, signing, NOW))
+  expect(codeOf(await closeGate(organiser, signing, NOW))).toBe("gate_looks_different")
+  await removeOne(eventId)
+  expect(await covered(eventId)).toEqual({ closed: true, waived: reason, count: 2 })
+  const file = await exported(true)
+  await db().person.update({ where: { id: lastId }, data: { name: "李?" } })
+  await db().participation.updateMany({ where: { eventId, personId: lastId }, data: { groupId: null } })
+  expect(await covered(eventId)).toEqual({ closed: false, waived: undefined, count: 3 })
+
+  // For somebody else and with the rooms free, so that the copy does not clash with the original.
+  const heir = await makeUser("heir", "ORGANISER")
+  await db().occupancy.deleteMany()
+  const copyId = accepted(await upload(file, {}, heir)).eventId
+  expect(await covered(copyId)).toEqual({ closed: true, waived: reason, count: 2 })
+  await removeOne(copyId)
+  expect(await covered(copyId)).toEqual({ closed: true, waived: reason, count: 1 })
+  const findingKey = (await stateOf(copyId)).loose?.waived?.findingKey ?? ""
+  accepted(await unwaiveFinding(heir, { eventId: copyId, findingKey }))
+  expect((await covered(copyId)).waived).toBeUndefined()
+}, 120_000)

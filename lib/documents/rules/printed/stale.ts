@@ -1,3 +1,4 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { StaleCards } from "../../schema/cards"
 import type { PrintedRecord, StaleSheet } from "../../schema/printed"
 import { cardFacts } from "../cards/facts"
@@ -22,3 +23,21 @@ export function staleOf(
     sheets: staleSheets(records, (kind, section) => seatsOn(paper, meetingId, kind, section)),
   }
 }
+
+/** How many cards and sheets are outdated, with a mark for each that tells it from any other mistake. */
+export const staleCounts = ({ cards, sheets }: ReturnType<typeof staleOf>) => ({
+  cards: cards.print.length + cards.remove.length,
+  sheets: sheets.length,
+  marks: [
+    ...cards.print.map(({ card, before }) => [
+      card.id,
+      card.name,
+      card.post,
+      card.seatId,
+      before?.name,
+      before?.seatId,
+    ]),
+    ...cards.remove.map(({ id, seatId }) => [id, seatId]),
+    ...sheets.map(({ print, people, names }) => [print.id, people, names]),
+  ].map((facts) => fingerprint(JSON.stringify(facts))),
+})

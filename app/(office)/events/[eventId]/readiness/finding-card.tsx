@@ -46,7 +46,7 @@ function FindingCard({
   const { evidence, waived, key: findingKey } = finding
   const text = words.finding(finding)
   const cure = mayEditArea(actor, membership, "meetings") && !waived ? finding.cures?.()[0] : undefined
-  const waiver = { eventId: event.id, findingKey, text, actions: WAIVING }
+  const waiver = { eventId: event.id, findingKey: waived?.findingKey ?? findingKey, text, actions: WAIVING }
   return (
     <li className="break-words border-line-2 border-b px-4 py-3">
       <p className="m-0 font-medium">
