@@ -73,7 +73,7 @@ function Line({
         <div>{text}</div>
         {alike > 0 ? (
           <Link
-            href={`/events/${event.id}/readiness?code=${finding.code}#details`}
+            href={`/events/${event.id}/readiness?${new URLSearchParams({ cause: finding.cause ?? "" })}#details`}
             className="inline-block py-0.5 text-[14px] text-blue underline"
           >
             {t("alike", { count: alike })}

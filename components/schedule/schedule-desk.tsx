@@ -1,5 +1,6 @@
 "use client"
 
+import { useSearchParams } from "next/navigation"
 import { useEffect, useMemo, useState } from "react"
 import type { WaiverActions } from "@/components/findings/waive-button"
 import { useAddressChoice } from "@/components/ui/use-address-choice"
@@ -90,7 +91,14 @@ export function ScheduleDesk({
 }: Props) {
   const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
   const [day, setDay] = useAddressChoice("day", initialDay)
-  const [opened, open] = useState<Opened>(initialMove && editable ? { what: "move", placement: initialMove } : null)
+  const meetingId = useSearchParams().get("meeting")
+  const [opened, open] = useState<Opened>(
+    initialMove && editable
+      ? { what: "move", placement: initialMove }
+      : meetingId
+        ? { what: "panel", meetingId }
+        : null,
+  )
   const [said, say] = useState("")
   const [hand] = useState(makeHand)
   const told = useMemo(() => JSON.parse(planText) as ConflictPlan, [planText])

@@ -40,6 +40,15 @@ export type Check = {
 /** Words of a text that should be others, with what stands around them. */
 export type Evidence = Readonly<Record<"before" | "wrong" | "right" | "after", string>>
 
+/** Where the evidence stands in a text: what holds it (a run sheet and an agenda by their meeting's id), and each field and index. */
+export type TextMend = {
+  readonly kind: "wording" | "script" | "letter" | "agenda"
+  readonly id: string
+  readonly places: readonly { readonly field: string; readonly at: number }[]
+}
+/** What makes the wrong of the evidence right with one press (lib/checks/store/mend.ts). */
+export type Mend = TextMend | { readonly kind: "owner"; readonly taskIds: readonly string[]; readonly ownerId: string }
+
 /** A change offered with a finding, made with one click. `path`: path below the event, with the change filled in. */
 export type Cure = { readonly action: "changeRoom" | "changeTime"; readonly sentence: Sentence; readonly path: string }
 
@@ -67,8 +76,11 @@ export type Found<Code extends string = string> = {
   /** The participation that has to act, where that is not simply whoever answers for the area. */
   readonly ownerId?: string
   readonly evidence?: Evidence
-  /** Where the evidence can be put right with one press: places in a wording, in order. */
-  readonly mend?: { readonly wordingId: string; readonly places: readonly number[] }
+  readonly mend?: Mend
+  /** Where this case is mended, when that is not the page of its check. */
+  readonly mendedAt?: MendPage
+  /** What that page opens: the id of a letter, or a name to look for in the list. */
+  readonly subject?: string
   /** Computed only when the finding is shown with its cures. */
   readonly cures?: () => readonly Cure[]
 }
@@ -93,7 +105,7 @@ export type CheckSet<Snapshot extends object, Code extends string = string> = {
 /**
  * A finding as shown everywhere: on the overview, before publishing, on the page where it is fixed, and by the command.
  */
-export type Finding = Omit<Found, "severity" | "atMost"> & {
+export type Finding = Omit<Found, "severity" | "atMost" | "mendedAt"> & {
   readonly noun: string
   readonly area: WorkArea
   readonly source: string

@@ -5,7 +5,7 @@ import { slipHits } from "@/lib/wordings/rules/slips"
 import type { LetterGround } from "./rules/draft"
 import { callsMeeting, plannedParts, staleParts } from "./rules/draft"
 import type { LetterFacts } from "./schema"
-import { LETTER_PARTS, PLANNED_PARTS } from "./schema"
+import { LETTER_PARTS, LETTER_TEXTS } from "./schema"
 
 type Part = LetterGround & NowPart & { readonly letters: readonly LetterFacts[] }
 
@@ -23,6 +23,7 @@ const ofLetter = (
       part.letters.flatMap((letter) =>
         find(letter, part).map((hit) => ({
           ...hit,
+          subject: letter.id,
           also: `${letter.id} ${hit.also}`,
           values: { ...hit.values, title: letter.title },
         })),
@@ -45,23 +46,17 @@ export const letterChecks = detailChecks<Part>("letters", ["plan", "event", "now
     }))
   }),
   letter_differs: ofLetter("blocksGate", "handbook 18, 19", (letter, { plan, event }) => {
+    if (letter.sentAt !== null) return []
     // What was taken from the plan has its own check, and a change rightly names the old.
-    const typed = PLANNED_PARTS.flatMap((part) =>
-      letter[part] === letter.planned[part]
-        ? []
-        : `${part === "time" ? "时间：" : part === "place" ? "地点：" : ""}${letter[part]}`,
-    )
-    const text = [letter.title, letter.basis, letter.requirements, ...typed].join("\n")
-    return letter.sentAt === null
-      ? slipHits({
-          ...letter,
-          kind: "notice",
-          text,
-          plan,
-          event,
-          meeting: plan.meetings.find(({ id }) => id === letter.meetingId),
-        })
-      : []
+    const planned: Partial<Record<string, string>> = letter.planned
+    const pieces = LETTER_TEXTS.filter((part) => letter[part] !== planned[part]).map((part) => ({
+      // A mend would take the signature away.
+      field: letter.signed ? null : part,
+      lead: `\n${part === "time" ? "时间：" : part === "place" ? "地点：" : ""}`,
+      text: letter[part],
+    }))
+    const meeting = plan.meetings.find(({ id }) => id === letter.meetingId)
+    return slipHits({ ...letter, kind: "notice", plan, event, meeting }, pieces, "letter")
   }),
   letter_late: ofLetter("blocksGate", "handbook 21, 32", ({ dueAt, sentAt, signed }, { now }) =>
     dueAt !== null && (sentAt ?? now) > dueAt

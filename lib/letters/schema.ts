@@ -29,6 +29,8 @@ export const LETTER_PARTS = [
 ] as const
 /** Those that come from the plan. */
 export const PLANNED_PARTS = ["time", "place", "agenda", "people", "registration"] as const
+/** Those in which typed words are compared with the plan. */
+export const LETTER_TEXTS = ["title", "basis", "requirements", ...PLANNED_PARTS] as const
 
 const line = (most: number) => z.string().trim().max(most).default("")
 const part = line(4000)

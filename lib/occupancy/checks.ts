@@ -20,6 +20,15 @@ export function conflictsOf(plan: ConflictPlan): Conflicts {
   return found
 }
 
+/** What the conflicts that one step solves have in common: a missing list, a room, a day, a meal. A clash stands alone. */
+function causeOf(finding: Finding): string | undefined {
+  const code = ruleOf(finding)
+  if (finding.kind === "day_off") return `${code}:${finding.roomId ?? finding.day}`
+  if (finding.kind === "break_too_short") return `${code}:${finding.meal}`
+  if (CONFLICT_CHECKS[code].part !== "fit") return undefined
+  return "roomId" in finding ? `${code}:${finding.roomId}` : code
+}
+
 /**
  * The conflicts of a plan as findings. The conflict engine has already applied the chosen severities, so they are also
  * the upper limit.
@@ -35,6 +44,7 @@ export const conflictChecks = defineChecks({
     return findings.map((finding) => ({
       code: ruleOf(finding),
       key: finding.key,
+      cause: causeOf(finding),
       meetingIds: [...meetingsIn(finding)].filter((id) => prepared.meetings.has(id)),
       at: finding.from,
       sentence: findingSentence(finding, prepared),

@@ -73,10 +73,13 @@ const keyPosts =
 
 /** What was typed beside the fields is compared like any other text. */
 function typedSlips({ sheet, plan, event, meeting }: Read): DetailHit[] {
-  const text = sheet.steps
-    .flatMap(({ minutes, script }) => (minutes === 0 ? [] : script.replace(SCRIPT_FIELD, "…")))
-    .join("\n")
-  return slipHits({ id: meeting.id, meetingId: meeting.id, kind: "script", text, plan, event, meeting })
+  // Fields are blanked to their own length, so that every word keeps its place.
+  const pieces = sheet.steps.flatMap(({ id, minutes, script }) =>
+    minutes === 0
+      ? []
+      : { field: id, lead: "\n", text: script.replace(SCRIPT_FIELD, (field) => "…".repeat(field.length)) },
+  )
+  return slipHits({ id: meeting.id, meetingId: meeting.id, kind: "script", plan, event, meeting }, pieces, "script")
 }
 
 export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "now", "stages", "sheets"], {

@@ -62,6 +62,7 @@ export const chosenFindings = (findings: readonly SeatingFinding[], chosen: Chos
 const ofMeeting = ({ meetingId, title, from }: SeatedMeeting, code: Code, data: object, values = wordValues(data)) => ({
   code,
   key: `${code}:${meetingId}:${fingerprint(JSON.stringify(data))}`,
+  cause: `${code}:${meetingId}`,
   meetingIds: [meetingId],
   at: from,
   about: title,

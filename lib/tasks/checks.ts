@@ -71,9 +71,28 @@ function ownerNameIn({ plan }: Part, id: string | null): string {
   return people[numberOf.get(id ?? "") ?? -1]?.name ?? ""
 }
 
-/** One case for each owner's tasks in one cell of the board. */
+/** Whether somebody is on leave when a task is due. */
+const awayIn = oncePer((plan: Part["plan"]) => {
+  const presence = presenceOfPlain(plan.said ?? [])
+  return (id: string | null, { task: { meetingId }, due }: Open): boolean =>
+    id !== null &&
+    absentOf([id], presence, { meetingId: meetingId ?? "", startsAt: due === null ? null : fromMinutes(due) }).length >
+      0
+})
+
+/** Offers the tasks to their backup, if they all have the same one and that one is there. */
+function toBackup(own: readonly Open[], part: Part): DetailHit {
+  const { ownerId = null, backupId = null } = own[0]?.task ?? {}
+  if (!backupId || own.some((open) => open.task.backupId !== backupId || awayIn(part.plan)(backupId, open))) return {}
+  return {
+    evidence: { before: "", wrong: ownerNameIn(part, ownerId), right: ownerNameIn(part, backupId), after: "" },
+    mend: { kind: "owner", taskIds: own.map(({ task }) => task.id), ownerId: backupId },
+  }
+}
+
+/** One case for each owner's tasks in one cell of the board, with what is offered for them. */
 const tasksThat =
-  (test: (part: Part) => (open: Open) => boolean) =>
+  (test: (part: Part) => (open: Open) => boolean, offer?: typeof toBackup) =>
   (part: Part): DetailHit[] =>
     [
       ...groupedBy(
@@ -87,7 +106,13 @@ const tasksThat =
       } = own[0] as Open
       return hitForAll(
         own.map(({ task }) => task.title),
-        { meeting, area, ownerId: ownerId ?? undefined, values: { owner: ownerNameIn(part, ownerId) } },
+        {
+          ...offer?.(own, part),
+          meeting,
+          area,
+          ownerId: ownerId ?? undefined,
+          values: { owner: ownerNameIn(part, ownerId) },
+        },
         own.map(({ task }) => task.id + task.dueAt),
       )
     })
@@ -123,13 +148,12 @@ const ofOwnerAndDeadline: DetailChecks<Part> = {
   task_owner_away: {
     ...red,
     source: "handbook 69",
-    find: tasksThat(({ plan }) => {
-      const presence = presenceOfPlain(plan.said ?? [])
-      return ({ task: { ownerId, meetingId }, due }) =>
-        ownerId !== null &&
-        absentOf([ownerId], presence, { meetingId: meetingId ?? "", startsAt: due === null ? null : fromMinutes(due) })
-          .length > 0
-    }),
+    find: tasksThat(
+      ({ plan }) =>
+        (open) =>
+          awayIn(plan)(open.task.ownerId, open),
+      toBackup,
+    ),
   },
   task_owner_busy: {
     ...amber,

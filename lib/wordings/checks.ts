@@ -1,6 +1,5 @@
 import { type DetailHit, detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
 import type { WorkArea } from "@/lib/findings/schema/areas"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import type { PlanPart } from "@/lib/meetings/checks"
 import {
@@ -14,25 +13,35 @@ import {
   weekdaySlips,
 } from "./rules/facts"
 import { nameSlips, type TextSlip } from "./rules/names"
+import { slipCases, type TextPiece, textOfPieces } from "./rules/slips"
 import type { CheckedText } from "./schema"
 
 type Part = PlanPart & EventPart & { readonly texts: readonly CheckedText[] }
-/** Characters that are quoted on each side of a slip. */
-const AROUND = 12
+type Ground = TextGround & { readonly pieces: readonly TextPiece[] }
 
-const groundsOf = oncePer(({ plan, event, texts }: Part): TextGround[] => {
-  const agendas = plan.meetings.map(
-    ({ id, note, agenda }): CheckedText => ({
-      id,
-      meetingId: id,
-      kind: "agenda",
-      text: [note, ...agenda.map(({ title, speaker }) => `${title} ${speaker}`)].join("\n"),
-    }),
-  )
-  const all = [...texts, ...agendas]
-    .filter(({ text }) => text !== "")
-    .map((text) => ({ ...text, plan, event, meeting: plan.meetings.find(({ id }) => id === text.meetingId) }))
-  return all.filter(({ meeting }) => !meeting?.cancelled)
+const groundsOf = oncePer(({ plan, event, texts }: Part): Ground[] => {
+  const written = texts.map(({ text, ...about }) => ({
+    ...about,
+    pieces: [{ field: about.kind === "sent" ? null : "text", lead: "", text }],
+  }))
+  const agendas = plan.meetings.map(({ id, note, agenda }) => ({
+    id,
+    meetingId: id,
+    kind: "agenda" as const,
+    pieces: [
+      { field: null, lead: "", text: note },
+      ...agenda.flatMap(({ title, speaker }, at) => [
+        { field: `title ${at}`, lead: "\n", text: title },
+        { field: `speaker ${at}`, lead: " ", text: speaker },
+      ]),
+    ],
+  }))
+  return [...written, ...agendas].flatMap((about) => {
+    const text = textOfPieces(about.pieces)
+    if (text === "") return []
+    const meeting = plan.meetings.find(({ id }) => id === about.meetingId)
+    return meeting?.cancelled ? [] : { ...about, text, plan, event, meeting }
+  })
 })
 const namesOf = oncePer(({ text, plan }: TextGround) => nameSlips(text, plan.participants))
 
@@ -52,35 +61,20 @@ const slipCheck = (source: string, slipsOf: (ground: TextGround) => TextSlip[]) 
     source,
     mendedAt: "wordings",
     find: (part: Part) =>
-      groundsOf(part).flatMap((ground) =>
-        [...groupedBy(slipsOf(ground), ({ wrong, right }) => `${wrong} ${right}`).values()].map((slips): DetailHit => {
-          const { id, kind, text, meeting } = ground
-          const { at, wrong, right } = slips[0] as TextSlip
-          const end = at + wrong.length
-          const evidence = {
-            before:
-              text
-                .slice(Math.max(0, at - AROUND), at)
-                .split("\n")
-                .at(-1) ?? "",
-            wrong,
-            right,
-            after: text.slice(end, end + AROUND).split("\n")[0] ?? "",
-          }
-          const mend =
-            right !== "" && kind !== "sent" && kind !== "agenda"
-              ? { wordingId: id, places: slips.map((slip) => slip.at) }
-              : undefined
-          return {
+      groundsOf(part).flatMap((ground) => {
+        const { id, kind, pieces, meeting } = ground
+        const cases = slipCases(pieces, slipsOf(ground), { kind: kind === "agenda" ? kind : "wording", id })
+        return cases.map(
+          ({ count, ...slip }): DetailHit => ({
+            ...slip,
             meeting,
-            evidence,
-            mend,
+            mendedAt: kind === "agenda" ? "meetings" : undefined,
             area: AREAS[kind],
             also: id,
-            values: { paper: { word: `kinds.${kind}` }, wrong, right, count: slips.length },
-          }
-        }),
-      ),
+            values: { paper: { word: `kinds.${kind}` }, wrong: slip.evidence.wrong, right: slip.evidence.right, count },
+          }),
+        )
+      }),
   }) as const
 
 /** An agenda item without its verb and its signs: a script says 作政府工作报告 for 听取《政府工作报告》. */

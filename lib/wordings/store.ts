@@ -1,13 +1,13 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/audit/store"
 import { inEventAs } from "@/lib/events/store/lock"
-import type { Evidence, Found } from "@/lib/findings/schema"
+import type { Evidence, TextMend } from "@/lib/findings/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { mayEditWordings } from "./policy"
 import { wordingsOf } from "./queries"
+import { mendedText } from "./rules/slips"
 import type { wordingAsk } from "./schema"
 
 /** Characters of all wordings of an event: they are read by the checks of every page. */
@@ -42,25 +42,20 @@ export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fie
 
 const titleOfText = (text: string): string => [...(text.split("\n", 1)[0] ?? "")].slice(0, 30).join("")
 
-/** Makes the change that a finding offers, in the transaction in which it was found. */
-export async function mendWording(
-  tx: Tx,
-  actor: Actor,
-  eventId: string,
-  { wordingId: id, places }: NonNullable<Found["mend"]>,
-  { wrong, right }: Evidence,
-): Promise<void> {
-  const before = await tx.wording.findFirstOrThrow({ where: { id, eventId } })
-  const text = places.reduceRight(
-    (whole, at) => whole.slice(0, at) + right + whole.slice(at + wrong.length),
-    before.text,
-  )
-  await tx.wording.update({ where: { id }, data: { text, revision: { increment: 1 } } })
-  await writeAudit(tx, actor, {
-    eventId,
-    action: "wording.update",
-    subject: { kind: "wording", id, title: titleOfText(text) },
-    before: { wording: wrong },
-    after: { wording: right },
+/** Makes the change that a finding offers. Refusals: changed_meanwhile, and those of `lockForDay`. */
+export const mendWording = (actor: Actor, eventId: string, mend: TextMend, evidence: Evidence) =>
+  inEventAs(actor, eventId, mayEditWordings, async (tx) => {
+    const { id } = mend
+    const before = await tx.wording.findFirst({ where: { id, eventId } })
+    const text = before && mendedText(before.text, "text", mend, evidence)
+    if (!text) return refuse({ code: "changed_meanwhile" })
+    await tx.wording.update({ where: { id }, data: { text, revision: { increment: 1 } } })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "wording.update",
+      subject: { kind: "wording", id, title: titleOfText(text) },
+      before: { wording: evidence.wrong },
+      after: { wording: evidence.right },
+    })
+    return accept(null)
   })
-}

@@ -9,6 +9,8 @@ const NAMESPACES = new Map(CHECKS.flatMap(({ checks, words }) => Object.keys(che
 
 export type FindingWords = {
   readonly finding: (finding: Finding) => string
+  /** A finding, and how many `others` share its cause. */
+  readonly line: (line: { readonly finding: Finding; readonly others: readonly Finding[] }) => string
   /** The sentence of a cure. */
   readonly cure: (finding: Finding, sentence: Sentence) => string
 }
@@ -20,11 +22,14 @@ export function findingWords(locale: Locale, zone: Zone): FindingWords {
     return sentenceText(t, sentence, { locale, zone })
   }
   const findings = wordsFor(locale, "findings")
+  const textOf = ({ code, about, sentence }: Finding): string => {
+    const text = said(code, sentence)
+    return about ? findings("about", { about, text }) : text
+  }
   return {
-    finding: ({ code, about, sentence }) => {
-      const text = said(code, sentence)
-      return about ? findings("about", { about, text }) : text
-    },
+    finding: textOf,
+    line: ({ finding, others: { length: count } }) =>
+      count > 0 ? findings("withAlike", { text: textOf(finding), count }) : textOf(finding),
     cure: ({ code }, sentence) => said(code, sentence),
   }
 }

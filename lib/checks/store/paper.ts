@@ -2,8 +2,10 @@ import { reportTable } from "@/lib/documents/rules/report"
 import type { ReportBlock } from "@/lib/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/documents/store/report"
+import { linesByCause } from "@/lib/findings/rules/groups"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
@@ -36,13 +38,17 @@ export async function printReadiness(
       ({ light, count, ownerId }) => `${LIGHT_SIGNS[light]} ${count || ""}\n${light === "none" ? "" : nameOf(ownerId)}`,
     ),
   ])
-  const found = desk.findings.map((one) => [
-    LIGHT_SIGNS[one.waived ? "waived" : isRed(one) ? "red" : "amber"],
-    area(one.area),
-    words.finding(one),
-    nameOf(owners.get(one) ?? null),
-    one.waived ? `${one.waived.userName} · ${one.waived.reason}` : "",
-  ])
+  // A line has one light, one area and one name.
+  const shares = groupedBy(desk.findings, (finding) => `${isRed(finding)} ${finding.area} ${owners.get(finding)}`)
+  const found = [...shares.values()]
+    .flatMap(linesByCause)
+    .map(({ finding, others }) => [
+      LIGHT_SIGNS[finding.waived ? "waived" : isRed(finding) ? "red" : "amber"],
+      area(finding.area),
+      words.line({ finding, others }),
+      nameOf(owners.get(finding) ?? null),
+      finding.waived ? `${finding.waived.userName} · ${finding.waived.reason}` : "",
+    ])
   const signatures = gates.flatMap(({ row, gate, signed, closed }) =>
     signed
       ? [

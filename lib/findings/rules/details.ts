@@ -8,10 +8,15 @@ export type EventPart = { readonly event: EventHead }
 export type NowPart = { readonly now: number }
 
 /** One case of a check. Its key is made of its meeting's time, its values and `also`: when any of them changes, a waiver ends (but see `hitForAll`). */
-export type DetailHit = Pick<Found, "area" | "ownerId" | "evidence" | "mend" | "severity" | "members"> & {
+export type DetailHit = Pick<
+  Found,
+  "area" | "ownerId" | "evidence" | "mend" | "severity" | "members" | "mendedAt" | "subject"
+> & {
   readonly meeting?: { readonly id: string; readonly title: string; readonly from: number | null }
   readonly values?: Sentence["values"]
   readonly also?: string
+  /** Divides the cases of a check into groups; without it they are one. */
+  readonly cause?: string
 }
 type DetailCheck<Snapshot> = Check & { readonly find: (snapshot: Snapshot) => readonly DetailHit[] }
 
@@ -29,11 +34,11 @@ export const detailChecks = <Snapshot extends object>(
   words: "details",
   find: (snapshot) =>
     Object.entries(checks).flatMap(([code, check]) =>
-      check.find(snapshot).map(({ meeting, values = {}, also, ...rest }) => ({
+      check.find(snapshot).map(({ meeting, values = {}, also, cause, ...rest }) => ({
         ...rest,
         code,
         key: `${code}:${meeting?.id ?? ""}:${fingerprint(JSON.stringify([meeting?.from, values, also]))}`,
-        cause: code,
+        cause: cause ? `${code}:${fingerprint(cause)}` : code,
         meetingIds: meeting ? [meeting.id] : [],
         at: meeting?.from ?? null,
         about: meeting?.title,
@@ -60,5 +65,13 @@ export function hitForAll(names: readonly string[], hit: DetailHit = {}, states?
     of: JSON.stringify([hit.values, hit.also]),
     each: states ? names.map((name, at) => `${name} ${states[at]}`) : names,
   }
-  return [{ ...hit, values, members, also: `${hit.also ?? states} ${names}` }]
+  return [
+    {
+      ...hit,
+      values,
+      members,
+      subject: names.length === 1 ? names[0] : undefined,
+      also: `${hit.also ?? states} ${names}`,
+    },
+  ]
 }

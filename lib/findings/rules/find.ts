@@ -78,7 +78,8 @@ export function findAll<Snapshot extends object>(
       const severity = milder(severityOf(found, check, chosen), gravestOf(set))
       if (!isShown(severity)) return []
       const { atMost: _, ...told } = found
-      const { source, mendedAt } = check
+      const { source } = check
+      const mendedAt = found.mendedAt ?? check.mendedAt
       return [
         {
           ...told,

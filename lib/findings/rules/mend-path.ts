@@ -1,13 +1,18 @@
 import type { Finding, MendPage } from "../schema"
 
-const PATHS: Readonly<Record<MendPage, (meetingId: string) => string>> = {
+type Subject = Pick<Finding, "ownerId" | "subject">
+
+const withChoice = (path: string, name: string, value = ""): string =>
+  value === "" ? path : `${path}?${new URLSearchParams({ [name]: value })}`
+
+const PATHS: Readonly<Record<MendPage, (meetingId: string, about: Subject) => string>> = {
   schedule: () => "schedule#conflicts",
-  tasks: () => "tasks",
+  tasks: (_, { ownerId }) => withChoice("tasks", "owner", ownerId),
   seating: (meetingId) => `seating/${meetingId}`,
   releases: (meetingId) => `seating/${meetingId}/releases`,
   people: () => "people?need=presidium&sort=rank",
-  meetings: () => "schedule",
-  list: () => "people",
+  meetings: (meetingId) => withChoice("schedule", "meeting", meetingId),
+  list: (_, { subject }) => withChoice("people", "search", subject),
   settings: () => "settings",
   notices: () => "notices",
   attendance: (meetingId) => `attendance/${meetingId}`,
@@ -18,11 +23,11 @@ const PATHS: Readonly<Record<MendPage, (meetingId: string) => string>> = {
   incidents: () => "incidents",
   units: () => "notices/units",
   calls: () => "notices/calls",
-  letters: () => "notices/letters",
+  letters: (_, { subject }) => withChoice("notices/letters", "letter", subject),
   wordings: () => "readiness/wordings",
   print: (meetingId) => `print?meeting=${meetingId}`,
 }
 
-/** The path, below the event, of the page where a finding can be fixed. */
-export const mendPath = ({ mendedAt, meetingIds }: Pick<Finding, "mendedAt" | "meetingIds">): string =>
-  PATHS[mendedAt](meetingIds[0] ?? "")
+/** The path, below the event, of the page where a finding can be fixed, opened at its subject. */
+export const mendPath = (finding: Pick<Finding, "mendedAt" | "meetingIds"> & Subject): string =>
+  PATHS[finding.mendedAt](finding.meetingIds[0] ?? "", finding)

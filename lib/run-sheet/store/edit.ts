@@ -72,3 +72,10 @@ export const draftRunSheet = (actor: Actor, ask: z.output<typeof draftSheetAsk>)
 /** Changes a sheet, also while its meeting runs (`sheetChange`). */
 export const editRunSheet = (actor: Actor, ask: SheetEdit) =>
   writeSheet(actor, ask, (sheet, ground) => sheetChange(sheet, ask, ground, newId))
+
+/** Gives every step of a sheet the script that `reword` makes of it. */
+export const rewordScripts = (
+  actor: Actor,
+  ask: MeetingInEvent & { revision: number },
+  reword: (step: RunContent["steps"][number]) => string,
+) => writeSheet(actor, ask, ({ steps }) => accept({ steps: steps.map((step) => ({ ...step, script: reword(step) })) }))

@@ -1,16 +1,80 @@
 import type { DetailHit } from "@/lib/findings/rules/details"
+import type { Evidence, TextMend } from "@/lib/findings/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { TextGround } from "./facts"
 import { blankSlips, dateSlips, ordinalSlips, placeSlips, timeSlips, weekdaySlips } from "./facts"
-import { nameSlips } from "./names"
-/** Every kind of mistake in a text, each once, with the values `wrong`, `right` and `known`. For texts that are mended on a page of their own. */
-export function slipHits(ground: TextGround): DetailHit[] {
+import { nameSlips, type TextSlip } from "./names"
+
+/** A part of a text that is stored by itself. `field`: where; null when it cannot be mended. `lead` is read before it. */
+export type TextPiece = { readonly field: string | null; readonly lead: string; readonly text: string }
+
+/** The pieces as they are read. */
+export const textOfPieces = (pieces: readonly TextPiece[]): string =>
+  pieces.map(({ lead, text }) => lead + text).join("")
+
+/** The field in which a slip stands, and where in it. Null unless it lies within one that can be mended. */
+function placeOf(pieces: readonly TextPiece[], slip: TextSlip): TextMend["places"][number] | null {
+  let at = slip.at
+  for (const { field, lead, text } of pieces) {
+    at -= lead.length
+    if (at < text.length)
+      return field !== null && at >= 0 && at + slip.wrong.length <= text.length ? { field, at } : null
+    at -= text.length
+  }
+  return null
+}
+
+/** Characters that are quoted on each side of a slip. */
+const AROUND = 12
+
+function evidenceOf(text: string, { at, wrong, right }: TextSlip): Evidence {
+  const end = at + wrong.length
+  const linesOf = (from: number, to: number) => text.slice(Math.max(0, from), to).replace(/…+/gu, "…").split("\n")
+  return { before: linesOf(at - AROUND, at).at(-1) ?? "", wrong, right, after: linesOf(end, end + AROUND)[0] ?? "" }
+}
+
+/**
+ * One case for each mistake in a text, with its evidence and how often it is made. It offers a mend in `source` when the right
+ * words are known and every place can be mended.
+ */
+export function slipCases(pieces: readonly TextPiece[], slips: readonly TextSlip[], source: Omit<TextMend, "places">) {
+  return [...groupedBy(slips, ({ wrong, right }) => `${wrong} ${right}`)].map(([cause, same]) => {
+    const evidence = evidenceOf(textOfPieces(pieces), same[0] as TextSlip)
+    const places = same.flatMap((slip) => placeOf(pieces, slip) ?? [])
+    const mend = evidence.right !== "" && places.length === same.length ? { ...source, places } : undefined
+    return { cause, evidence, mend, count: same.length }
+  })
+}
+
+/** Every kind of mistake in a text, each once, with the values `wrong`, `right` and `known`. For texts that are written on a page of their own. */
+export function slipHits(
+  about: Omit<TextGround, "text">,
+  pieces: readonly TextPiece[],
+  kind: TextMend["kind"],
+): DetailHit[] {
+  const ground = { ...about, text: textOfPieces(pieces) }
   const { names, posts } = nameSlips(ground.text, ground.plan.participants)
   const slips = [
     ...[ordinalSlips, dateSlips, weekdaySlips, timeSlips, placeSlips, blankSlips].flatMap((find) => find(ground)),
     ...names,
     ...posts,
   ]
-  return [...new Map(slips.map(({ wrong, right }) => [wrong, right]))].map(([wrong, right]) => ({
-    values: { wrong, right, known: String(right !== "") },
+  return slipCases(pieces, slips, { kind, id: about.id }).map(({ cause, evidence, mend }) => ({
+    cause,
+    evidence,
+    mend,
+    values: { wrong: evidence.wrong, right: evidence.right, known: String(evidence.right !== "") },
   }))
+}
+
+/** The text of a field with a mend made. Null when the wrong words no longer stand at its places. */
+export function mendedText(
+  text: string,
+  field: string,
+  { places }: TextMend,
+  { wrong, right }: Evidence,
+): string | null {
+  const own = [...new Set(places.flatMap((place) => (place.field === field ? place.at : [])))].sort((a, b) => b - a)
+  if (own.some((at) => !text.startsWith(wrong, at))) return null
+  return own.reduce((whole, at) => whole.slice(0, at) + right + whole.slice(at + wrong.length), text)
 }

@@ -5,6 +5,7 @@ import { OPERATOR } from "@/lib/cli/account"
 import { programmePlan } from "@/lib/cli/conflicts/programme-plan"
 import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import { findAll } from "@/lib/findings/rules/find"
+import { linesByCause } from "@/lib/findings/rules/groups"
 import type { Finding } from "@/lib/findings/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clock } from "@/lib/platform/clock"
@@ -87,5 +88,7 @@ testWith(["schedules/fosdem-2024.xml"], "FOSDEM 2024", async () => {
     notices: { ...clean.notices, firstSentAt: 0 },
     now: Date.parse("2024-02-02") / 60_000,
   }
-  await expect(report(findAll<EventSnapshot>(CHECKS, snapshot, {}).map(kindOf))).toMatchFileSnapshot("said/fosdem.txt")
+  const findings = findAll<EventSnapshot>(CHECKS, snapshot, {})
+  await expect(report(findings.map(kindOf))).toMatchFileSnapshot("said/fosdem.txt")
+  expect(linesByCause(findings).filter(({ finding }) => finding.code === "people_unknown")).toHaveLength(1)
 })

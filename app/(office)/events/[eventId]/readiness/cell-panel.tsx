@@ -63,7 +63,7 @@ export function CellPanel({ row, cell, ...props }: BoardProps & { row: Row; cell
           </FormDialog>
         ) : null}
       </div>
-      <FindingCards {...props} findings={cell.findings} />
+      <FindingCards {...props} findings={cell.findings} cell={{ row: row.id, area: cell.area }} />
       {cell.taskIds.length > 0 ? (
         <Suspense>
           <CellTasks event={event} ids={cell.taskIds} />

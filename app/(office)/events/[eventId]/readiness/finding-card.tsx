@@ -1,4 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
+import type { ReactNode } from "react"
 import { UnwaiveButton, WaiveButton } from "@/components/findings/waive-button"
 import { WaivedBy } from "@/components/findings/waived-by"
 import { PhoneToCall } from "@/components/people-table/phone-to-call"
@@ -6,13 +7,15 @@ import { SeverityBadge } from "@/components/severity/severity-badge"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
+import { MAY_MEND } from "@/lib/checks/policy"
 import type { ReadinessDesk } from "@/lib/checks/queries/readiness"
 import { findingWords } from "@/lib/checks/queries/words"
 import { mayEditArea, mayRunEvent, maySeePersonalData } from "@/lib/events/policy"
+import { linesByCause } from "@/lib/findings/rules/groups"
 import { mendPath } from "@/lib/findings/rules/mend-path"
 import type { UserActor } from "@/lib/kernel/actor"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { mayEditWordings } from "@/lib/wordings/policy"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { revealPhoneAction } from "../people/actions"
 import { mendFindingAction } from "./actions"
@@ -39,11 +42,13 @@ function FindingCard({
   actor,
   desk: { event, membership },
   finding,
-}: BoardProps & { finding: ReadinessDesk["findings"][number] }) {
+  children,
+}: BoardProps & { finding: ReadinessDesk["findings"][number]; children?: ReactNode }) {
   const t = useTranslations("readiness")
   const findings = useTranslations("findings")
   const words = findingWords(useLocale(), event.zone)
-  const { evidence, waived, key: findingKey } = finding
+  const { evidence, mend, waived, key: findingKey } = finding
+  const changes = mend?.kind === "owner" ? "owner" : "text"
   const text = words.finding(finding)
   const cure = mayEditArea(actor, membership, "meetings") && !waived ? finding.cures?.()[0] : undefined
   const waiver = { eventId: event.id, findingKey: waived?.findingKey ?? findingKey, text, actions: WAIVING }
@@ -53,9 +58,10 @@ function FindingCard({
         {waived ? <Badge tone="blue">{findings("waived")}</Badge> : <SeverityBadge severity={finding.severity} />}{" "}
         {text}
       </p>
+      {children}
       {evidence ? (
         <dl className="my-1 grid grid-cols-[auto_1fr] gap-x-3 text-[14px]">
-          <dt className="text-ink-2">{t("written")}</dt>
+          <dt className="text-ink-2">{t(`mend.${changes}.wrong`)}</dt>
           <dd className="m-0">
             {evidence.before}
             <del className="text-seal">{evidence.wrong}</del>
@@ -63,7 +69,7 @@ function FindingCard({
           </dd>
           {evidence.right ? (
             <>
-              <dt className="text-ink-2">{t("planned")}</dt>
+              <dt className="text-ink-2">{t(`mend.${changes}.right`)}</dt>
               <dd className="m-0">
                 {evidence.before}
                 <ins className="font-bold text-pine no-underline">{evidence.right}</ins>
@@ -84,13 +90,13 @@ function FindingCard({
         </p>
       ) : null}
       <div className="flex flex-wrap gap-2">
-        {finding.mend && mayEditWordings(actor, membership) ? (
+        {mend && MAY_MEND[mend.kind](actor, membership) ? (
           <ActionButton
             size="sm"
             tone="danger"
-            label={t("adopt")}
+            label={t(`mend.${changes}.take`)}
             about={evidence?.right}
-            done={t("adopted")}
+            done={t(`mend.${changes}.taken`)}
             action={mendFindingAction}
             input={{ eventId: event.id, findingKey }}
           />
@@ -105,16 +111,67 @@ function FindingCard({
 }
 
 const SHOWN = 30
+/** `cell`: the cell of the board to which the findings are limited. */
+type CardsProps = BoardProps & { findings: ReadinessDesk["findings"]; cell?: { row: string; area: string } }
 
-export function FindingCards({ findings, ...props }: BoardProps & { findings: ReadinessDesk["findings"] }) {
+/** Opens the findings of one cause, without the first `skip`. */
+function CauseLink({
+  desk,
+  cell,
+  cause = "",
+  skip = 0,
+  children,
+}: CardsProps & { cause?: string; skip?: number; children: string }) {
+  const query = new URLSearchParams({ ...cell, cause, skip: String(skip) })
+  return (
+    <Link
+      href={`/events/${desk.event.id}/readiness?${query}#details`}
+      className="inline-block py-0.5 text-[14px] text-blue underline"
+    >
+      {children}
+    </Link>
+  )
+}
+
+/** A card for each finding; many with one cause share the card of the first. */
+export function FindingCards(props: CardsProps) {
   const t = useTranslations("readiness")
+  const findings = useTranslations("findings")
+  const lines = linesByCause(props.findings)
   return (
     <ul className="m-0 list-none p-0">
-      {findings.slice(0, SHOWN).map((finding) => (
+      {lines.slice(0, SHOWN).map(({ finding, others }) => (
+        <FindingCard key={finding.key} {...props} finding={finding}>
+          {others.length > 0 ? (
+            <CauseLink {...props} cause={finding.cause}>
+              {findings("alike", { count: others.length })}
+            </CauseLink>
+          ) : null}
+        </FindingCard>
+      ))}
+      {lines.length > SHOWN ? (
+        <li className="px-4 py-2 text-ink-2">{t("moreOnPaper", { count: lines.length - SHOWN })}</li>
+      ) : null}
+    </ul>
+  )
+}
+
+/** The findings of one cause, each with its own card, a page at a time. */
+export function CauseCards({ skip, ...props }: CardsProps & { skip: number }) {
+  const t = useTranslations("findings")
+  const from = skip > 0 && skip < props.findings.length ? skip : 0
+  const rest = props.findings.slice(from + SHOWN)
+  return (
+    <ul className="m-0 list-none p-0">
+      {props.findings.slice(from, from + SHOWN).map((finding) => (
         <FindingCard key={finding.key} {...props} finding={finding} />
       ))}
-      {findings.length > SHOWN ? (
-        <li className="px-4 py-2 text-ink-2">{t("moreOnPaper", { count: findings.length - SHOWN })}</li>
+      {rest[0] ? (
+        <li className="px-4 py-2">
+          <CauseLink {...props} cause={rest[0].cause} skip={from + SHOWN}>
+            {t("alike", { count: rest.length })}
+          </CauseLink>
+        </li>
       ) : null}
     </ul>
   )

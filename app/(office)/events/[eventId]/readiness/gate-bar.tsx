@@ -6,6 +6,7 @@ import type { ReadinessDesk } from "@/lib/checks/queries/readiness"
 import { findingWords } from "@/lib/checks/queries/words"
 import { rowTitle } from "@/lib/checks/rules/board-words"
 import { mayRunEvent } from "@/lib/events/policy"
+import { linesByCause } from "@/lib/findings/rules/groups"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { closeGateAction } from "./actions"
@@ -24,9 +25,8 @@ export function GateBar({
   const { event, membership } = props.desk
   const words = findingWords(locale, event.zone)
   const blocked = !closed && reds.length > 0
-  const owners = [...groupedBy(reds, ({ ownerId }) => ownerId)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .slice(0, CALLED)
+  const owners = [...groupedBy(reds, ({ ownerId }) => ownerId)].sort(([, a], [, b]) => b.length - a.length)
+  const lines = owners.flatMap(([, own]) => linesByCause(own.map(({ finding }) => finding)))
   const about = `${rowTitle(row, t)} · ${t(`gates.${gate}`)}`
   const ask = { eventId: event.id, meetingId: row.id, gate, seen }
   const close = blocked ? (
@@ -41,11 +41,11 @@ export function GateBar({
       fixed={ask}
     >
       <ol className="m-0 list-decimal pl-6 text-[14px]">
-        {reds.slice(0, LISTED).map(({ finding }) => (
-          <li key={finding.key}>{words.finding(finding)}</li>
+        {lines.slice(0, LISTED).map((line) => (
+          <li key={line.finding.key}>{words.line(line)}</li>
         ))}
       </ol>
-      {reds.length > LISTED ? t("moreOnPaper", { count: reds.length - LISTED }) : null}
+      {lines.length > LISTED ? t("moreOnPaper", { count: lines.length - LISTED }) : null}
       <TextAreaField name="reason" label={t("reason")} required minLength={2} maxLength={500} />
     </FormDialog>
   ) : (
@@ -75,7 +75,7 @@ export function GateBar({
         </span>
       </p>
       {blocked
-        ? owners.map(([id, own]) => (
+        ? owners.slice(0, CALLED).map(([id, own]) => (
             <span key={id} className="rounded-md border border-line bg-white px-2">
               <span className="text-seal">● {own.length}</span> <ToCall {...props} id={id} />
             </span>

@@ -21,7 +21,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { CellPanel } from "./cell-panel"
-import { type BoardProps, FindingCards, WAIVING } from "./finding-card"
+import { type BoardProps, CauseCards, WAIVING } from "./finding-card"
 import { GateBar } from "./gate-bar"
 
 export async function generateMetadata() {
@@ -30,7 +30,7 @@ export async function generateMetadata() {
 
 type Props = {
   params: Promise<{ eventId: string }>
-  searchParams: Promise<{ row?: unknown; area?: unknown; code?: unknown }>
+  searchParams: Promise<{ row?: unknown; area?: unknown; cause?: unknown; skip?: unknown }>
 }
 
 function UnusedWaivers({ actor, desk: { event, membership, unusedWaivers } }: BoardProps) {
@@ -60,15 +60,17 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
   const props = { actor, desk }
   const cells = rows.flatMap((row) => row.cells.map((cell) => ({ row, cell })))
   const ahead = cells.filter(({ row }) => row.meetings.every(({ to }) => to > snapshot.now))
+  const inCell = cells.find(({ row, cell }) => row.id === asked.row && cell.area === asked.area)
   const chosen =
-    cells.find(({ row, cell }) => row.id === asked.row && cell.area === asked.area) ??
-    ahead.toSorted((a, b) => CELL_LIGHTS.indexOf(a.cell.light) - CELL_LIGHTS.indexOf(b.cell.light))[0]
+    inCell ?? ahead.toSorted((a, b) => CELL_LIGHTS.indexOf(a.cell.light) - CELL_LIGHTS.indexOf(b.cell.light))[0]
   const own = desk.gates.filter(({ row }) => row.id === asked.row)
   const gates =
     own.length > 0
       ? own
       : desk.gates.filter(({ closed, start }) => !closed && toMinutes(start) > snapshot.now).slice(0, 1)
-  const alike = findings.filter(({ code }) => code === asked.code)
+  const alike = (inCell?.cell.findings ?? findings).filter(
+    ({ cause, waived }) => cause && cause === asked.cause && !waived,
+  )
   const red = findings.filter(isRed).length
   const waived = findings.filter((one) => one.waived).length
   const lead = t("lead", {
@@ -104,7 +106,12 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
         <div id="details" className="flex flex-col gap-3">
           {alike[0] ? (
             <Panel title={messageOfData(wordsFor(locale, "findings.titles"), alike[0].code)} aside={alike.length}>
-              <FindingCards {...props} findings={alike} />
+              <CauseCards
+                {...props}
+                findings={alike}
+                cell={inCell && { row: inCell.row.id, area: inCell.cell.area }}
+                skip={Number(asked.skip) || 0}
+              />
             </Panel>
           ) : (
             chosen && <CellPanel {...props} {...chosen} />

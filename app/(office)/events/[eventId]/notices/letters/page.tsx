@@ -16,10 +16,12 @@ import { UndoSending } from "../undo-sending"
 import { LetterCard } from "./letter-card"
 export const generateMetadata = titleOfTab("letters")
 
-export default async function LettersPage({ params }: NoticePageProps) {
+export default async function LettersPage({ params, searchParams }: NoticePageProps) {
   const [actor, { eventId }, t] = await Promise.all([requireActor(), params, getTranslations("letters")])
   const desk = (await lettersFor(actor, eventId)) ?? notFound()
   const { letters, ground, membership } = desk
+  const { letter: asked } = await searchParams
+  const opened = letters.find(({ id }) => id === asked) ?? letters.at(-1)
   return (
     <NoticeTabPage
       access={desk}
@@ -48,8 +50,8 @@ export default async function LettersPage({ params }: NoticePageProps) {
     >
       <UndoSending eventId={eventId} />
       {letters.length === 0 ? <EmptyState title={t("none")}>{t("fonts")}</EmptyState> : null}
-      {[...letters].reverse().map((letter, at) => (
-        <LetterCard key={letter.id} {...{ actor, membership, ground, letter }} open={at === 0} />
+      {[...letters].reverse().map((letter) => (
+        <LetterCard key={letter.id} {...{ actor, membership, ground, letter }} open={letter === opened} />
       ))}
       <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["letters"]} />
     </NoticeTabPage>

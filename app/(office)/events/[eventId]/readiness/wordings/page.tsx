@@ -69,7 +69,7 @@ export default async function WordingsPage({ params }: { params: Promise<{ event
     wordingsOf(desk.event.id),
   ])
   const edits = mayEditWordings(actor, desk.membership)
-  const findings = desk.findings.filter(({ mendedAt }) => mendedAt === "wordings")
+  const findings = desk.findings.filter(({ noun }) => noun === "wordings")
   return (
     <>
       <PageHead
