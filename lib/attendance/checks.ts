@@ -1,12 +1,16 @@
-import { detailChecks, type EventPart, type NowPart } from "@/lib/findings/rules/details"
+import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
 import type { PlanPart } from "@/lib/meetings/checks"
 import { scheduledOf } from "@/lib/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/meetings/schema/kinds"
+import type { ListFacts } from "@/lib/people/checks"
+import type { Participant } from "@/lib/people/schema"
 import type { SaidPart } from "@/lib/presence/checks"
 import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { heldOf } from "@/lib/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/presence/rules/plain"
+import { badgeMark } from "./rules/badges"
 import { type DatedMandate, deputiesInOffice, outOfOffice } from "./rules/mandates"
 import { quorumOf } from "./rules/quorum"
 
@@ -15,41 +19,60 @@ export type DayFacts = { readonly mandates: readonly DatedMandate[]; readonly op
 /** Minutes after its planned end by which a meeting should have been closed. */
 const CLOSED_WITHIN = 120
 
-export const attendanceChecks = detailChecks<PlanPart & SaidPart & EventPart & NowPart & { readonly day: DayFacts }>(
-  "attendance",
-  ["plan", "event", "now", "day"],
-  {
-    quorum_at_risk: {
-      severity: "blocksGate",
-      source: "handbook 116; 地方组织法 14",
-      area: "checkIn",
-      mendedAt: "notices",
-      find({ plan, event: { settings }, now, day }) {
-        const deputies = plan.participants.flatMap(({ id, category }) => (category === "DEPUTY" ? id : []))
-        const presence = presenceOfPlain(plan.said ?? [])
-        return scheduledOf(plan.meetings)
-          .filter((meeting) => isPlenary(meeting) && meeting.from > now)
-          .flatMap((meeting) => {
-            const out = outOfOffice(day.mandates, fromMinutes(meeting.from))
-            const members = deputies.filter((id) => !out.has(id))
-            const count = members.length - absentOf(members, presence, heldOf(meeting)).length
-            const needed = quorumOf(
-              deputiesInOffice(settings.deputiesInOffice, deputies.length, out),
-              settings.attendance,
-            )
-            return count < needed ? { meeting, values: { count, needed } } : []
-          })
-      },
-    },
-    register_left_open: {
-      severity: "warning",
-      source: "handbook 118",
-      area: "checkIn",
-      mendedAt: "attendance",
-      find: ({ plan, now, day }) =>
-        scheduledOf(plan.meetings)
-          .filter(({ id, to }) => day.open.includes(id) && to + CLOSED_WITHIN < now)
-          .map((meeting) => ({ meeting })),
+type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly day: DayFacts; readonly list: ListFacts }
+
+/** Nobody, as long as no badges were printed. */
+const withWrongBadge = oncePer((people: readonly Participant[]) =>
+  oncePer(({ badges }: ListFacts) =>
+    Object.keys(badges).length > 0 ? people.filter((person) => badges[person.id] !== badgeMark(person)) : [],
+  ),
+)
+
+export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event", "now", "day", "list"], {
+  badges_outdated: {
+    severity: "warning",
+    source: "handbook 107",
+    area: "checkIn",
+    mendedAt: "badges",
+    find({ plan, list }) {
+      const people = withWrongBadge(plan.participants)(list)
+      return hitForAll(
+        people.map(({ name }) => name),
+        {},
+        people.map(badgeMark),
+      )
     },
   },
-)
+  quorum_at_risk: {
+    severity: "blocksGate",
+    source: "handbook 116; 地方组织法 14",
+    area: "checkIn",
+    mendedAt: "notices",
+    find({ plan, event: { settings }, now, day }) {
+      const deputies = plan.participants.flatMap(({ id, category }) => (category === "DEPUTY" ? id : []))
+      const presence = presenceOfPlain(plan.said ?? [])
+      return scheduledOf(plan.meetings)
+        .filter((meeting) => isPlenary(meeting) && meeting.from > now)
+        .flatMap((meeting) => {
+          const out = outOfOffice(day.mandates, fromMinutes(meeting.from))
+          const members = deputies.filter((id) => !out.has(id))
+          const count = members.length - absentOf(members, presence, heldOf(meeting)).length
+          const needed = quorumOf(
+            deputiesInOffice(settings.deputiesInOffice, deputies.length, out),
+            settings.attendance,
+          )
+          return count < needed ? { meeting, values: { count, needed } } : []
+        })
+    },
+  },
+  register_left_open: {
+    severity: "warning",
+    source: "handbook 118",
+    area: "checkIn",
+    mendedAt: "attendance",
+    find: ({ plan, now, day }) =>
+      scheduledOf(plan.meetings)
+        .filter(({ id, to }) => day.open.includes(id) && to + CLOSED_WITHIN < now)
+        .map((meeting) => ({ meeting })),
+  },
+})

@@ -25,6 +25,7 @@ export type MendPage =
   | "units"
   | "calls"
   | "letters"
+  | "badges"
 
 /** One check: the fixed facts about a code. */
 export type Check = {

@@ -3,21 +3,32 @@ import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/meetings/checks"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { beginningWithin, scheduledOf } from "@/lib/meetings/rules/upcoming"
-import { askedLate } from "@/lib/presence/rules/leave-rules"
+import { askedLate, judgeLeave } from "@/lib/presence/rules/leave-rules"
+import { scopeOf } from "@/lib/presence/rules/scope"
 
-/** Where an event's notices stand. Lists hold participation ids; instants are minutes since the epoch. */
-export type NoticeFacts = { readonly firstSentAt: number | null } & Readonly<
-  Record<
-    "never" | "unanswered" | "unseen" | "outdated" | "leaveOpen" | "substituteOpen" | "refusalUntold",
-    readonly string[]
-  >
+/** A request for leave that is open or approved. Instants are ISO 8601. */
+type AskedLeave = Readonly<
+  Record<"participationId" | "saidAt" | "reason", string> & Record<"meetingId" | "from" | "to", string | null>
+>
+export type NoticeList =
+  | "never"
+  | "unanswered"
+  | "unseen"
+  | "outdated"
+  | "leaveOpen"
+  | "substituteOpen"
+  | "refusalUntold"
+/** Where an event's notices stand. Lists hold participation ids; `firstSentAt` is in minutes since the epoch. */
+export type NoticeFacts = { readonly firstSentAt: number | null; readonly leaves: readonly AskedLeave[] } & Readonly<
+  Record<NoticeList, readonly string[]>
 >
 type Part = PlanPart & EventPart & NowPart & { readonly notices: NoticeFacts }
 
 /** One case for all the people of a list, leaders first. It is red from the day before a meeting, and ends with the last one. */
 const people =
-  (list: Exclude<keyof NoticeFacts, "firstSentAt">, { earlier = true } = {}) =>
+  (list: NoticeList, { earlier = true } = {}) =>
   ({ plan, event, now, notices }: Part): DetailHit[] => {
     if (notices[list].length === 0 || scheduledOf(plan.meetings).every(({ from }) => from <= now)) return []
     const near = beginningWithin(1, plan.meetings, now, event.zone).length > 0
@@ -30,6 +41,25 @@ const people =
         )
       : []
   }
+
+/** Those whose leave was asked for late, and those who gave none of the listed reasons. Reasons stay out of findings. */
+function irregularLeaves({ plan, event, notices }: Part): DetailHit[] {
+  const dateOf = (instant: string | null) => (instant === null ? null : new Date(instant))
+  const starts = new Map(scheduledOf(plan.meetings).map(({ id, from }) => [id, fromMinutes(from)]))
+  const judged = notices.leaves.map(({ participationId, meetingId, from, to, saidAt, reason }) => {
+    const scope = scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) })
+    const request = { scope, meetingStart: starts.get(meetingId ?? "") ?? null, saidAt: new Date(saidAt), reason }
+    return { participationId, ...judgeLeave(request, [], event) }
+  })
+  return (["late", "unlisted"] as const).flatMap((fault) => {
+    const ids = new Set(judged.flatMap((leave) => (leave[fault] ? leave.participationId : [])))
+    return hitForAll(
+      [...ids].flatMap((id) => listedAs(plan.participants, id)?.name ?? []),
+      { values: { fault, days: event.settings.attendance.leaveDays } },
+    )
+  })
+}
+
 const ofNotices = { area: "notice", mendedAt: "notices", severity: "blocksGate" } as const
 
 export const noticeChecks = detailChecks<Part>("notices", ["plan", "event", "now", "notices"], {
@@ -55,5 +85,12 @@ export const noticeChecks = detailChecks<Part>("notices", ["plan", "event", "now
   receipt_outdated: { ...ofNotices, severity: "warning", source: "handbook 26", find: people("outdated") },
   substitute_undecided: { ...ofNotices, area: "people", source: "handbook 27", find: people("substituteOpen") },
   leave_undecided: { ...ofNotices, area: "people", source: "handbook 28", find: people("leaveOpen") },
+  leave_against_rules: {
+    ...ofNotices,
+    severity: "warning",
+    area: "people",
+    source: "handbook 28",
+    find: irregularLeaves,
+  },
   refusal_untold: { ...ofNotices, source: "handbook 29", find: people("refusalUntold") },
 })

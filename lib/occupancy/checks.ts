@@ -1,6 +1,11 @@
+import { detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
 import { defineChecks } from "@/lib/findings/rules/find"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/meetings/checks"
 import { findConflicts } from "./rules/conflicts"
 import { curesOf } from "./rules/cures"
+import { unplannedMeals } from "./rules/meals/unplanned"
 import { meetingsIn } from "./rules/meetings-in"
 import { type Prepared, prepare } from "./rules/prepare"
 import { CONFLICT_CHECKS, ruleOf } from "./rules/severity"
@@ -52,5 +57,18 @@ export const conflictChecks = defineChecks({
       atMost: finding.severity,
       cures: () => curesOf(finding, prepared),
     }))
+  },
+})
+
+export const mealChecks = detailChecks<PlanPart & EventPart>("occupancy", ["plan", "event"], {
+  meal_not_planned: {
+    severity: "warning",
+    source: "handbook 16",
+    area: "logistics",
+    mendedAt: "meetings",
+    find: ({ plan, event }) =>
+      hitForAll(
+        unplannedMeals(plan.meetings, event).map(({ name, from }) => `${dayOf(fromMinutes(from), event.zone)} ${name}`),
+      ),
   },
 })

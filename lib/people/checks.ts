@@ -1,5 +1,6 @@
 import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { lookAlikeNames } from "@/lib/names/rules/look-alike"
 import type { Participant } from "./schema"
 
 /** What the checks need of people beyond the plan, by participation id. It holds no numbers or addresses. */
@@ -9,6 +10,8 @@ export type ListFacts = {
   readonly doubles: readonly (readonly string[])[]
   /** Characters in names that the print fonts lack. */
   readonly unprintable: readonly string[]
+  /** A mark of what stands on each printed badge. */
+  readonly badges: Readonly<Record<string, string>>
 }
 type Part = EventPart & { readonly plan: { readonly participants: readonly Participant[] }; readonly list: ListFacts }
 
@@ -61,6 +64,19 @@ const ofPersons: DetailChecks<Part> = {
         ),
       )
     },
+  },
+  names_look_alike: {
+    ...ofList,
+    area: "cards",
+    severity: "warning",
+    source: "handbook 58",
+    // Among thousands, many sound alike. They are taken for each other where they sit and are listed together.
+    find: ({ plan }) =>
+      hitForAll(
+        sharing(plan.participants, ({ category, groupId }) => groupId ?? category).flatMap((together) =>
+          lookAlikeNames(namesOf(together)),
+        ),
+      ),
   },
   name_with_stray_sign: {
     ...ofList,

@@ -5,13 +5,14 @@ import { oncePer } from "@/lib/kernel/recent"
 import type { Severity } from "@/lib/kernel/severity"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { beginningWithin } from "@/lib/meetings/rules/upcoming"
-import { isPlenary } from "@/lib/meetings/schema/kinds"
+import { isPlenary, kindRules } from "@/lib/meetings/schema/kinds"
 import type { Participant } from "@/lib/people/schema"
 import type { SaidPart } from "@/lib/presence/checks"
 import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { heldOf } from "@/lib/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/presence/rules/plain"
 import type { StagePart } from "@/lib/seating/checks"
+import type { TaskRecord } from "@/lib/tasks/schema"
 import { slipHits } from "@/lib/wordings/rules/slips"
 import { followsAgenda, peopleOfSheet } from "./rules/edit"
 import type { SheetGround } from "./rules/fields"
@@ -170,3 +171,33 @@ export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "
     return hitForAll(sheet.awards.filter(({ presenter }) => !names.has(presenter)).map(({ recipient }) => recipient))
   }),
 })
+
+/** A set of its own: it reads the tasks, and an edit of those should not have all scripts read again. */
+export const recorderChecks = detailChecks<Omit<Part, "stages"> & { readonly work: readonly TaskRecord[] }>(
+  "runSheet",
+  ["plan", "event", "now", "sheets", "work"],
+  {
+    without_recorder: {
+      severity: "warning",
+      source: "handbook 20",
+      area: "people",
+      mendedAt: "runSheet",
+      find({ plan, event, now, sheets, work }) {
+        const recorded = new Set(
+          [
+            ...sheets.filter(({ crew }) =>
+              crew.some(({ post, personId }) => post === "recorder" && listedAs(plan.participants, personId)),
+            ),
+            ...work.filter(({ title, ownerId }) => ownerId !== null && /记录|\bminutes\b/i.test(title)),
+          ].map(({ meetingId }) => meetingId),
+        )
+        // Plenaries need a run sheet, and that has its key posts.
+        return beginningWithin(3, plan.meetings, now, event.zone).flatMap((meeting) =>
+          kindRules(meeting.kind).quorum !== "none" && !isPlenary(meeting) && !recorded.has(meeting.id)
+            ? { meeting }
+            : [],
+        )
+      },
+    },
+  },
+)

@@ -101,6 +101,8 @@ export type StageFacts = {
   readonly middleAisle: boolean
   /** How many more people come to a group photograph than its rows hold. */
   readonly photoShort?: number
+  /** Names of those beside an empty seat inside their delegation. */
+  readonly besideHoles?: readonly string[]
   readonly banquet?: BanquetFaults
   readonly rostrum: readonly { readonly id: string; readonly name: string; readonly confirmedAt: number | null }[]
 }
@@ -194,6 +196,13 @@ export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", 
     mendedAt: "seating",
     find: (part) =>
       allStages(part).flatMap(({ meeting, stage }) => hitForAll(stage.banquet?.misplaced ?? [], { meeting })),
+  },
+  holes_in_block: {
+    severity: "warning",
+    source: "handbook 44",
+    mendedAt: "seating",
+    find: (part) =>
+      stagesWithin(365, part).flatMap(({ meeting, stage }) => hitForAll(stage.besideHoles ?? [], { meeting })),
   },
   rostrum_middle_aisle: {
     severity: "warning",

@@ -9,11 +9,12 @@ import { eventFor } from "@/lib/events/queries/access"
 import { publishedPlan } from "@/lib/itineraries/queries/versions"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { groupedPeople } from "@/lib/people/queries/participants"
 import { displayNames } from "@/lib/people/rules/display-names"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { bookFor, headCountsOf, registerWords } from "../queries/book"
-import { namedPeople } from "../queries/desk"
+import { badgeFace, badgeMark } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
 import { headCountPaper, reconciliationTables, rollSubtitle, statisticsPaper } from "../rules/papers"
 import type { attendancePaperAsk } from "../schema/asks"
@@ -24,19 +25,20 @@ type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 async function printBadges(actor: UserActor, eventId: string, when: PrintMoment): Printed {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
-  const people = await namedPeople(eventId)
+  const people = await groupedPeople(eventId)
   const ids = people.map(({ id }) => id)
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links
   const tokens = new Map(links.value.map((link) => [link.participationId, link.path.slice(linkPath("").length)]))
   const t = wordsFor(when.locale, "attendance")
   const badges = await Promise.all(
-    people.map(async ({ id, plainName: name, category, groupName, unit }) => {
-      const code = checkInCode(linkTokenHash(tokens.get(id) ?? ""))
+    people.map(async (person) => {
+      const { category, name, line } = badgeFace(person)
+      const code = checkInCode(linkTokenHash(tokens.get(person.id) ?? ""))
       return {
         title: t(`badge.${category}`),
         name,
-        line: groupName || unit,
+        line,
         code,
         qr: await QRCode.toString(code, { type: "svg", margin: 0 }),
       }
@@ -47,7 +49,11 @@ async function printBadges(actor: UserActor, eventId: string, when: PrintMoment)
     subtitle: "",
     blocks: [{ kind: "badges", event: access.event.title, badges }],
   }
-  return handOutReport(actor, access.event, { report, people: ids }, when)
+  // The join leaves out whoever was taken off the list meanwhile.
+  const onceMade = () => db().$executeRaw`
+    INSERT INTO "PrintedBadge" SELECT id, mark FROM unnest(${ids}::text[], ${people.map(badgeMark)}::text[]) AS made(id, mark)
+    JOIN "Participation" USING (id) ON CONFLICT ("participationId") DO UPDATE SET mark = excluded.mark`
+  return handOutReport(actor, access.event, { report, people: ids, onceMade }, when)
 }
 
 /** A paper of the register. Refusals: no_such_event, nothing_to_print, and those of `handOutReport`. */

@@ -6,10 +6,10 @@ import { incidentChecks } from "@/lib/incidents/checks"
 import { letterChecks } from "@/lib/letters/checks"
 import { meetingChecks } from "@/lib/meetings/checks"
 import { noticeChecks } from "@/lib/notices/checks"
-import { conflictChecks } from "@/lib/occupancy/checks"
+import { conflictChecks, mealChecks } from "@/lib/occupancy/checks"
 import { peopleChecks } from "@/lib/people/checks"
 import { presenceChecks } from "@/lib/presence/checks"
-import { runSheetChecks } from "@/lib/run-sheet/checks"
+import { recorderChecks, runSheetChecks } from "@/lib/run-sheet/checks"
 import { seatingChecks, stageChecks } from "@/lib/seating/checks"
 import { taskChecks, workChecks } from "@/lib/tasks/checks"
 import { unitChecks } from "@/lib/units/checks"
@@ -40,6 +40,7 @@ export type EventSnapshot = Part<typeof conflictChecks> &
 /** All checks. Add the set of a noun that gets its first checks here. Further checks of a noun need no change here. */
 export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
   conflictChecks,
+  mealChecks,
   meetingChecks,
   peopleChecks,
   presenceChecks,
@@ -53,6 +54,7 @@ export const CHECKS: readonly CheckSet<EventSnapshot>[] = [
   paperChecks,
   attendanceChecks,
   runSheetChecks,
+  recorderChecks,
   dutyChecks,
   incidentChecks,
   unitChecks,

@@ -19,6 +19,7 @@ const PATHS: Readonly<Record<MendPage, (meetingId: string, about: Subject) => st
   rostrum: (meetingId) => `readiness?row=${meetingId}&area=seats`,
   papers: (meetingId) => (meetingId ? `print?meeting=${meetingId}` : "print"),
   runSheet: (meetingId) => `run-sheets/${meetingId}`,
+  badges: () => "attendance/devices",
   duty: () => "duty",
   incidents: () => "incidents",
   units: () => "notices/units",

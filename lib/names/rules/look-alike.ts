@@ -1,4 +1,5 @@
 import { pinyin } from "pinyin-pro"
+import { groupedBy } from "@/lib/kernel/grouped"
 
 /** Characters of names that are taken for each other by their shape, or are two forms of one. */
 const SHAPES =
@@ -6,7 +7,34 @@ const SHAPES =
     " ",
   )
 
+/** What a character shares with those it is taken for: its sound, and its shape. */
+const likenessesOf = (sign: string): string[] => [
+  pinyin(sign, { toneType: "none" }),
+  ...SHAPES.filter((group) => group.includes(sign)),
+]
+
 /** Whether one character is easily written for the other: they sound the same (涌, 勇) or look alike (handbook §5.3). */
-export const looksAlike = (a: string, b: string): boolean =>
-  SHAPES.some((group) => group.includes(a) && group.includes(b)) ||
-  pinyin(a, { toneType: "none" }) === pinyin(b, { toneType: "none" })
+export const looksAlike = (a: string, b: string): boolean => {
+  const others = likenessesOf(b)
+  return likenessesOf(a).some((likeness) => others.includes(likeness))
+}
+
+/** A name with one of its characters left open. */
+export const blanked = (name: string, at: number): string => `${name.slice(0, at)}*${name.slice(at + 1)}`
+
+/** Whether a name is two to four common characters, as all are that can be compared in this way. */
+export const isComparable = (name: string): boolean => /^[\u4e00-\u9fff]{2,4}$/.test(name)
+
+/** The names that differ from another in one character, which looks or sounds alike; such names follow each other. In linear time. */
+export function lookAlikeNames(names: readonly string[]): string[] {
+  const places = [...new Set(names)].filter(isComparable).flatMap((name) => [...name].map((_, at) => ({ name, at })))
+  const near = [...groupedBy(places, ({ name, at }) => blanked(name, at))].flatMap(([rest, same]) =>
+    same.length > 1
+      ? same.flatMap(({ name, at }) =>
+          likenessesOf(name.charAt(at)).map((likeness) => ({ name, key: rest + likeness })),
+        )
+      : [],
+  )
+  const alike = [...groupedBy(near, ({ key }) => key).values()].filter((same) => same.length > 1)
+  return [...new Set(alike.flat().map(({ name }) => name))]
+}

@@ -21,6 +21,10 @@ export async function noticeFactsOf(eventId: string, tx: Tx): Promise<NoticeFact
       'unseen', ARRAY(SELECT id FROM told WHERE unseen),
       'outdated', ARRAY(SELECT id FROM told WHERE outdated AND NOT unseen),
       'leaveOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'LEAVE'),
+      'leaves', ARRAY(SELECT json_build_object('participationId', place.id, 'meetingId', asked."meetingId", 'from', asked."from", 'to', asked."to",
+          'saidAt', asked."saidAt", 'reason', asked.reason)
+        FROM "Presence" asked JOIN "Participation" place ON place.id = asked."participationId" WHERE place."eventId" = ${eventId}
+        AND asked.answer = 'LEAVE' AND asked."endedAt" IS NULL AND asked."noticeId" IS NULL AND asked.decision <> 'REFUSED' ORDER BY asked.id),
       'substituteOpen', ARRAY(SELECT id FROM asked WHERE decision = 'PENDING' AND answer = 'SUBSTITUTE'),
       'refusalUntold', ARRAY(SELECT id FROM asked WHERE decision = 'REFUSED' AND (SELECT email FROM "Person" WHERE id = "personId") = ''
         AND NOT EXISTS (SELECT FROM "OutboxMessage" WHERE kind = 'decision' AND payload->>'pageOf' = asked.id AND "sentAt" >= "decidedAt")

@@ -13,7 +13,8 @@ export async function listFactsOf(eventId: string, participants: readonly Partic
     ${PREPARED} WITH listed AS (SELECT place.id, person.* FROM "Participation" place,
       LATERAL (SELECT name, phone, email FROM "Person" WHERE id = place."personId" LIMIT 1) person WHERE place."eventId" = ${eventId})
     SELECT to_json(ARRAY(SELECT id FROM listed WHERE phone = '' AND email = '')) AS unreachable,
-      to_json(ARRAY(SELECT json_agg(id) FROM listed WHERE phone <> '' GROUP BY name, phone HAVING count(*) > 1 ORDER BY name)) AS doubles`
+      to_json(ARRAY(SELECT json_agg(id) FROM listed WHERE phone <> '' GROUP BY name, phone HAVING count(*) > 1 ORDER BY name)) AS doubles,
+      (SELECT coalesce(json_object_agg(id, mark), '{}') FROM listed JOIN "PrintedBadge" ON "participationId" = id) AS badges`
   const rare = participants
     .map(({ name }) => name)
     .join("")
@@ -21,6 +22,7 @@ export async function listFactsOf(eventId: string, participants: readonly Partic
   return {
     unreachable: [],
     doubles: [],
+    badges: {},
     ...row,
     unprintable: rare === "" ? [] : missingGlyphs(rare, printFontCoverage("serif")),
   }

@@ -1,7 +1,9 @@
 import { toMinutes } from "@/lib/kernel/interval"
+import { isPlenary } from "@/lib/meetings/schema/kinds"
 import type { Tx } from "@/lib/platform/db"
 import { isRoundHall } from "@/lib/venues/rules/round-hall"
 import type { StageFacts } from "../checks"
+import { besideHoles } from "../rules/holes"
 import { banquetFaults } from "../rules/tables/faults"
 import { tableRings } from "../rules/tables/ring"
 import type { SeatingSituation } from "./situation"
@@ -45,6 +47,10 @@ export async function stageFactsOf(situations: readonly SeatingSituation[], tx: 
         plan && hall && isRoundHall(hall.geometry)
           ? banquetFaults(tableRings(hall.geometry), plan, participants, halal)
           : undefined,
+      besideHoles:
+        plan && hall && isPlenary(meeting)
+          ? besideHoles(hall.geometry, plan, participants).map(({ name }) => name)
+          : [],
       middleAisle: (hall?.description.stage?.rows[0]?.blocks.length ?? 1) % 2 === 0,
       rostrum: people.map(({ id, name }) => ({ id, name, confirmedAt: confirmed.get(`${meeting.id} ${id}`) ?? null })),
     }

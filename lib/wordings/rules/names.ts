@@ -1,16 +1,14 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
-import { looksAlike } from "@/lib/names/rules/look-alike"
+import { blanked, isComparable, looksAlike } from "@/lib/names/rules/look-alike"
 import type { Participant } from "@/lib/people/schema"
 
 /** Words in a text that should be others. `at`: where they stand. `right` is "" when only people can say what belongs there. */
 export type TextSlip = { readonly at: number; readonly wrong: string; readonly right: string }
 
-const blanked = (name: string, at: number): string => `${name.slice(0, at)}*${name.slice(at + 1)}`
-
 const nameIndex = oncePer((people: readonly Participant[]) => {
   const byName = groupedBy(people, ({ name }) => name)
-  const names = [...byName.keys()].filter((name) => /^[\u4e00-\u9fff]{2,4}$/.test(name))
+  const names = [...byName.keys()].filter(isComparable)
   const nearly = groupedBy(
     names.flatMap((name) => [...name].map((_, at) => ({ name, key: blanked(name, at) }))),
     ({ key }) => key,

@@ -13,7 +13,7 @@ export const iso = (minutes: number): string => new Date(minutes * 60_000).toISO
 export const scopeOf = (ref: string): ScopeItem => ({ role: "ATTEND", kind: "CATEGORY", ref, participationId: null })
 const several = <T>(length: number, make: (at: number) => T): T[] => Array.from({ length }, (_, at) => make(at))
 
-const meeting = (id: string, title: string, kind: string, from: number): Open<MeetingPlan> => ({
+export const meeting = (id: string, title: string, kind: string, from: number): Open<MeetingPlan> => ({
   id,
   title,
   kind,
@@ -57,6 +57,10 @@ export function cleanEvent() {
     meeting(`p${at}`, `第${"一二三四五六"[at]}次全体会议`, "PLENARY", NINE + 90 * at),
   )
   const others = several(12, (at) => meeting(`m${at}`, `专题审议${at + 1}`, "PRESIDIUM", NINE + 1440 + 60 * at))
+  const meals = [180, 540].map((after) => ({
+    ...meeting(`meal${after}`, "用餐", "MEAL", NINE + 1440 + after),
+    agenda: [],
+  }))
   const inGroup = (at: number) => ({ groupId: `g${at % 4}`, groupName: `第${"一二三四"[at % 4]}代表团` })
   const participants: Open<Participant>[] = [
     ...several(72, (at) =>
@@ -75,9 +79,12 @@ export function cleanEvent() {
     room("三楼会议室", { floor: "3" }),
   ]
   const facts: Open<Pick<EventSnapshot, "list" | "notices" | "texts" | "stages" | "work" | "papers" | "day">> = {
-    list: { unreachable: [], doubles: [], unprintable: [] },
+    list: { unreachable: [], doubles: [], unprintable: [], badges: {} },
     notices: {
       firstSentAt: NINE - 30 * 1440,
+      leaves: [
+        { participationId: "d9", meetingId: "p0", from: null, to: null, saidAt: iso(NINE - 3 * 1440), reason: "住院" },
+      ],
       never: [],
       unanswered: [],
       unseen: [],
@@ -126,9 +133,21 @@ export function cleanEvent() {
       endsOn: "2027-01-15",
       zone: "Asia/Shanghai",
       draftRevision: 0,
-      settings: { ...SETTINGS, limits: { ...SETTINGS.limits } },
+      settings: {
+        ...SETTINGS,
+        limits: { ...SETTINGS.limits },
+        attendance: { ...SETTINGS.attendance, leaveReasons: ["住院"] },
+      },
     },
-    plan: { meetings: [...plenaries, ...others], participants, rooms, said: [] as PlainSaid[] },
+    plan: {
+      zone: "Asia/Shanghai",
+      travel: {},
+      outside: [],
+      meetings: [...plenaries, ...others, ...meals],
+      participants,
+      rooms,
+      said: [] as PlainSaid[],
+    },
   }
 }
 export type CleanEvent = ReturnType<typeof cleanEvent>

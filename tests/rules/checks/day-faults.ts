@@ -8,7 +8,7 @@ import type { StoredSheet } from "@/lib/run-sheet/schema"
 import { runContent } from "@/lib/run-sheet/schema"
 import { KEY_POSTS } from "@/lib/run-sheet/schema/choices"
 import { dutyOffice, rostered, withIllness } from "@/tests/support/duty-year"
-import { cleanEvent, NINE, type Open } from "./clean-event"
+import { cleanEvent, NINE, type Open, soundTask } from "./clean-event"
 
 const ROSTER = rostered(dutyOffice(3, 5), {
   from: "2027-01-13",
@@ -49,6 +49,9 @@ export function cleanDay() {
     version: 1,
   }
   const trouble: Open<TroubleFacts> = { plans: [plan], incidents: [] }
+  for (const { id, kind } of event.plan.meetings)
+    if (kind === "PRESIDIUM")
+      event.work.push(soundTask(`minutes-${id}`, { meetingId: id, title: "会议记录", area: "people" }))
   return { ...event, sheets, duty, trouble }
 }
 
@@ -130,6 +133,7 @@ export const DAY_FAULTS: Record<string, Fault> = {
   step_without_microphone: inStep({ mic: "" }),
   anthem_without_music: inStep({ title: "奏唱国歌", music: "" }),
   post_unstaffed: inCrew({ personId: null }, { personId: "gone" }),
+  without_recorder: changing(({ work }, n) => nth(work.slice(-12), n))({ ownerId: null }, { title: "倒茶" }),
   post_without_backup: inCrew({ backupId: null }, { personId: "s4" }),
   crew_arrives_late: inCrew({ early: 29 }),
   award_without_presenter: inSheet({ awards: [{ recipient: "赵春生", award: "优秀代表", presenter: "" }] }),

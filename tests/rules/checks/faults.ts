@@ -1,17 +1,20 @@
+import { badgeMark } from "@/lib/attendance/rules/badges"
 import type { MeetingPlan } from "@/lib/meetings/schema"
-import type { NoticeFacts } from "@/lib/notices/checks"
+import type { NoticeList } from "@/lib/notices/checks"
 import type { Participant } from "@/lib/people/schema"
 import type { StageFacts } from "@/lib/seating/checks"
+import { besideHoles } from "@/lib/seating/rules/holes"
 import type { TaskRecord } from "@/lib/tasks/schema"
 import type { CheckedText } from "@/lib/wordings/schema"
 import { person } from "@/tests/support/plain"
-import { type CleanEvent, iso, NINE, type Open, scopeOf, soundTask } from "./clean-event"
+import { rows } from "../seating/constraints/small"
+import { type CleanEvent, iso, meeting as meetingAt, NINE, type Open, scopeOf, soundTask } from "./clean-event"
 
 /** Breaks one rule. `n`, a whole number, chooses where and by how much; neighbours in the table get different places. */
 type Fault = (event: CleanEvent, n: number) => unknown
 const pick = <T>(all: readonly T[], n: number): T => all[n % all.length] as T
 const deputy = ({ plan }: CleanEvent, n: number) => pick(plan.participants.slice(4, 72), n)
-const other = ({ plan }: CleanEvent, n: number) => pick(plan.meetings.slice(6), n)
+const other = ({ plan }: CleanEvent, n: number) => pick(plan.meetings.slice(6, 18), n)
 
 const inMeeting =
   (change: (n: number) => Partial<MeetingPlan>): Fault =>
@@ -24,7 +27,7 @@ const inPerson =
   (event, n) =>
     Object.assign(deputy(event, n), change)
 const inNotices =
-  (list: Exclude<keyof NoticeFacts, "firstSentAt">): Fault =>
+  (list: NoticeList): Fault =>
   (event, n) =>
     event.notices[list].push(deputy(event, n).id)
 const inText =
@@ -69,6 +72,10 @@ const ofPlan: Record<string, Fault> = {
     event.work.push(soundTask("busy", { leadDays: null, dueAt: iso((meeting.from ?? 0) + 1 + (n % 58)) }))
   },
   ordinal_out_of_turn: ({ plan }, n) => Object.assign(pick(plan.meetings.slice(1, 6), n), { title: "第八次全体会议" }),
+  meal_not_planned({ plan }, n) {
+    const starts = n % 2 ? [0, 270 + (n % 200)] : [420, 600 + (n % 60)]
+    plan.meetings.push(...starts.map((after) => meetingAt(`late${after}`, "座谈", "OTHER", NINE + 2880 + after)))
+  },
   in_no_meeting: inPerson({ category: "OBSERVER" }),
   without_contact: ({ event }) => Object.assign(event.settings, { contactPhone: "" }),
   too_many_days: ({ event }, n) => Object.assign(event.settings.limits, { mostDays: 1 + (n % 3) }),
@@ -81,6 +88,12 @@ const ofPlan: Record<string, Fault> = {
   halal_not_apart: inStage({ banquet: { mixedTables: ["3"], misplaced: [] } }),
   main_table_order: inStage({ banquet: { mixedTables: [], misplaced: ["王建国"] } }),
   rostrum_middle_aisle: inStage({ middleAisle: true }),
+  holes_in_block(event, n) {
+    const row = [0, 4, 8].map((step) => deputy(event, (n % 50) + step))
+    const seats = row.map(({ id }, at) => ({ participationId: id, seatId: `0/1/${at > n % 2 ? at + 1 : at}` }))
+    const names = besideHoles(rows([4], [4]), { seats, holds: [] }, row).map(({ name }) => name)
+    inStage({ besideHoles: names })(event, n)
+  },
   cards_to_change(event, n) {
     const meeting = pick(event.plan.meetings.slice(1, 6), n)
     meeting.from = (meeting.from ?? 0) - 11 - (n % 20)
@@ -98,6 +111,16 @@ const ofPeople: Record<string, Fault> = {
   },
   leads_two_groups: ({ list }) => list.doubles.push(["d0", "d1"]),
   namesakes_alike: (event, n) => event.plan.participants.push({ ...deputy(event, n), id: "namesake" }),
+  names_look_alike(event, n) {
+    const like = deputy(event, n)
+    event.plan.participants.push({ ...like, id: "alike", name: like.name.replace("生", pick(["升", "声", "胜"], n)) })
+  },
+  badges_outdated(event, n) {
+    const { id, ...face } = deputy(event, n)
+    const printed = pick([{ name: "张三" }, { category: "OBSERVER" }, { groupName: "解放军代表团" }, null] as const, n)
+    for (const listed of event.plan.participants) if (listed.id !== id) event.list.badges[listed.id] = badgeMark(listed)
+    if (printed) event.list.badges[id] = badgeMark({ ...face, ...printed })
+  },
   name_with_stray_sign: (event, n) => inPerson({ name: pick(["张?明", "张明1", "张\u2f26明"], n) })(event, n),
   name_unprintable: (event, n) => event.list.unprintable.push(deputy(event, n).name.charAt(1)),
   unreachable: (event, n) => event.list.unreachable.push(deputy(event, n).id),
@@ -116,6 +139,15 @@ const ofPeople: Record<string, Fault> = {
   receipt_outdated: inNotices("outdated"),
   substitute_undecided: inNotices("substituteOpen"),
   leave_undecided: inNotices("leaveOpen"),
+  leave_against_rules: (event, n) =>
+    event.notices.leaves.push({
+      participationId: deputy(event, n).id,
+      meetingId: n % 3 === 0 ? null : "p0",
+      from: null,
+      to: null,
+      saidAt: iso(n % 2 ? NINE - 2 * 1440 + n : NINE - 9 * 1440),
+      reason: n % 2 ? "住院" : "另有安排",
+    }),
   refusal_untold: inNotices("refusalUntold"),
 }
 
