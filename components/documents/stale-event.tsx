@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { buttonClass } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import type { StaleWhole } from "@/lib/documents/queries/stale-whole"
+import type { StaleWhole } from "@/lib/documents/rules/printed/outdated"
 import type { StalePrints } from "@/lib/documents/schema/printed"
 
 type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole }

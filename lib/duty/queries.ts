@@ -1,25 +1,18 @@
-import { z } from "zod"
 import { eventFor } from "@/lib/events/queries/access"
-import { eventDays } from "@/lib/events/rules/event-days"
 import type { EventHead } from "@/lib/events/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { toMinutes } from "@/lib/kernel/interval"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/presence/queries/presence"
-import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { mayPlanTasks, mayReadTasks } from "@/lib/tasks/policy"
 import { eventOfHelper, ownPlaceIn, staffChoices } from "@/lib/tasks/queries/staff"
 import { proposeRoster } from "./rules/propose"
 import type { DutyCalendar } from "./rules/slots"
-import { slotOf } from "./rules/slots"
+import { leaveFromDuty, roleOf, shiftOfRow } from "./rules/stored"
 import type { DutyFacts, RosterWish, Shift } from "./schema"
-import { DUTY_ROLES } from "./schema"
-
-const roleOf = z.enum(DUTY_ROLES).parse
 
 export const dutyCalendar = async ({ zone }: EventHead, tx?: Tx): Promise<DutyCalendar> => ({
   zone,
@@ -34,33 +27,12 @@ async function readShifts(event: EventHead, where: Prisma.DutyShiftWhereInput, t
   })
   if (rows.length === 0) return []
   const calendar = await dutyCalendar(event, tx)
-  return rows.map(({ startsAt, endsAt, takenAt, role, ...row }) => ({
-    ...row,
-    ...slotOf({ from: toMinutes(startsAt), to: toMinutes(endsAt) }, calendar),
-    role: roleOf(role),
-    takenAt: takenAt && toMinutes(takenAt),
-  }))
+  return rows.map((row) => shiftOfRow(row, calendar))
 }
 
 /** The shifts of an event, earliest first. Callers check permissions. */
 export const shiftsOf = (event: EventHead, tx: Tx = db()): Promise<Shift[]> =>
   readShifts(event, { eventId: event.id }, tx)
-
-/** Approved leave from the event, for each half of its days. Leave from a single meeting is no leave from duty. */
-async function leaveFromEvent(event: EventHead, ids: readonly string[], tx: Tx): Promise<DutyFacts["leave"]> {
-  const presence = await presenceOf(event.id, tx)
-  const halves = eventDays(event).flatMap(({ from, to }) => [
-    { from, to: from + DAY / 2 },
-    { from: from + DAY / 2, to },
-  ])
-  return halves.flatMap((half) =>
-    absentOf(ids, presence, { meetingId: "", startsAt: fromMinutes(half.from) }).map(({ participationId }) => ({
-      ...half,
-      id: null,
-      participationId,
-    })),
-  )
-}
 
 /** The roster of an event with all that its rules need. Callers check permissions. */
 export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<DutyFacts> {
@@ -80,10 +52,10 @@ export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<Duty
     SELECT other.id, own.id AS here, member.since, member.role FROM "Participation" own JOIN "Participation" other USING ("personId")
     LEFT JOIN "DutyMember" member ON member."participationId" = other.id WHERE own.id = ANY(${ids}) ORDER BY member.since`
   const here = new Map(places.map((place) => [place.id, place.here]))
-  const [others, leave, fromEvent] = await Promise.all([
+  const [others, leave, presence] = await Promise.all([
     readShifts(event, { eventId: { not: event.id }, holderId: { in: [...here.keys()] } }, tx),
     tx.dutyLeave.findMany({ where: { participationId: { in: ids } }, orderBy: { startsAt: "asc" } }),
-    leaveFromEvent(event, ids, tx),
+    presenceOf(event.id, tx),
   ])
   return {
     shifts,
@@ -93,10 +65,7 @@ export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<Duty
       const since = places.find((place) => place.here === id && place.role === role)?.since
       return { id, role: roleOf(role), since: since ? toMinutes(since) : null }
     }),
-    leave: [
-      ...leave.map(({ startsAt, endsAt, ...row }) => ({ ...row, from: toMinutes(startsAt), to: toMinutes(endsAt) })),
-      ...fromEvent,
-    ],
+    leave: leaveFromDuty(leave, ids, event, presence),
   }
 }
 

@@ -4,21 +4,18 @@ import type { EventHead } from "@/lib/events/schema"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
 import { seatWords } from "@/lib/itineraries/rules/change-words"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
-import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, midnightOf } from "@/lib/kernel/zoned"
+import { toMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import { readPlan } from "@/lib/meetings/queries/known-plan"
-import { scheduledOf } from "@/lib/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/meetings/schema"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
-import { workingDaysBefore } from "@/lib/office/rules/deadline"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadPresence } from "@/lib/presence/policy"
 import type { LetterGround } from "./rules/draft"
 import { officialDate } from "./rules/draft"
+import { lastMinuteToSend } from "./rules/due"
 import { annexTables, letterBody, titleLines } from "./rules/paper"
 import { letterContent } from "./schema"
 import { type LetterPaper, paperFormat } from "./schema/paper"
@@ -37,14 +34,6 @@ export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan
   const works = worksFor(event, rows.length > 0 ? (await officeSettingsOf(tx)).ownDays : {})
   return rows.map(({ content, notice, files, ...row }) => {
     const letter = letterContent.parse(content)
-    const first = scheduledOf(meetings).find(({ id }) => letter.meetingId === null || id === letter.meetingId)
-    const day = first && letter.leadDays > 0 && dayOf(fromMinutes(first.from), event.zone)
-    // The law counts calendar days; a deadline on a day off falls on the working day before.
-    const due =
-      day &&
-      (letter.workingDays
-        ? workingDaysBefore(day, letter.leadDays, event.zone, works)
-        : workingDaysBefore(dayAfter(day, 1 - letter.leadDays), 1, event.zone, works))
     return {
       ...row,
       ...letter,
@@ -52,7 +41,7 @@ export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan
       files: files.length,
       signed: row.signedAt !== null,
       sentAt: notice && toMinutes(notice.createdAt),
-      dueAt: due ? toMinutes(midnightOf(due, event.zone)) + DAY - 1 : null,
+      dueAt: lastMinuteToSend(letter, meetings, event.zone, works),
     }
   })
 }

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { db, type Tx } from "@/lib/platform/db"
+import { sentText } from "./rules/sent"
 import { type CheckedText, WORDING_KINDS } from "./schema"
 
 /** The wordings of an event. Callers check permissions. */
@@ -20,13 +21,5 @@ export async function checkedTextsOf(eventId: string, tx: Tx): Promise<CheckedTe
       select: { id: true, meetingId: true, title: true, body: true },
     }),
   ])
-  return [
-    ...wordings,
-    ...notices.map(({ id, meetingId, title, body }) => ({
-      id,
-      meetingId,
-      kind: "sent" as const,
-      text: `${title}\n${body}`,
-    })),
-  ]
+  return [...wordings, ...notices.map(sentText)]
 }

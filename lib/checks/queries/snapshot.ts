@@ -18,8 +18,10 @@ import { db, type Tx } from "@/lib/platform/db"
 import { runSheetsOf } from "@/lib/run-sheet/queries/sheets"
 import { seatingStates } from "@/lib/seating/queries/overview"
 import { rostrumAlarms } from "@/lib/seating/queries/release"
-import { type SeatingSituation, situationsIn } from "@/lib/seating/queries/situation"
+import { situationsIn } from "@/lib/seating/queries/situation"
 import { stageFactsOf } from "@/lib/seating/queries/stages"
+import type { SeatingSituation } from "@/lib/seating/rules/situation"
+import { seatedMeetings } from "@/lib/seating/rules/states"
 import { taskRecords } from "@/lib/tasks/queries/tasks"
 import type { TaskKind } from "@/lib/tasks/schema"
 import { unitFactsOf } from "@/lib/units/queries/units"
@@ -42,9 +44,7 @@ async function seatingOf(event: EventHead, situations: readonly SeatingSituation
     seatingStates(event, tx, situations),
     rostrumAlarms(event, situations, tx),
   ])
-  return states.flatMap(({ meetingId, title, from, plan }) =>
-    plan ? [{ meetingId, title, from, findings: plan.findings, alarm: alarms.get(meetingId) ?? null }] : [],
-  )
+  return seatedMeetings(states, alarms)
 }
 
 async function paperFactsOf(eventId: string, tx: Tx): Promise<PaperFacts> {

@@ -5,13 +5,14 @@ import type { Actor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { seatedPeople } from "@/lib/meetings/rules/needs-seat"
 import { db } from "@/lib/platform/db"
+import type { StaleWhole } from "../rules/printed/outdated"
 import type { DocumentAsk } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
 import { planToPrint } from "./plan"
 import { type PrintSheet, printSheet } from "./print-sheet"
 import { printedRecords } from "./prints"
 import { stalePrints } from "./stale-prints"
-import { type StaleWhole, staleWhole } from "./stale-whole"
+import { staleWhole } from "./stale-whole"
 
 export type PrintMeeting = {
   id: string

@@ -6,7 +6,7 @@ import { presenceOf } from "@/lib/presence/queries/presence"
 import { storedSeats } from "@/lib/seating/queries/stored-seats"
 import { openHolds } from "@/lib/seating/rules/hold"
 import { planState } from "@/lib/seating/schema"
-import { storedHall } from "@/lib/venues/queries/halls"
+import { storedHall } from "@/lib/venues/rules/stored"
 import { buildSnapshot } from "../rules/snapshot"
 import type { PlanSnapshot } from "../schema"
 

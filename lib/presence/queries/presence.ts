@@ -1,13 +1,6 @@
-import type { Presence as Row } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
-import { type Presence, presenceIndex, type Said } from "../rules/at-meeting"
-import { scopeOf } from "../rules/scope"
-
-const saidOf = (row: Row): Said => {
-  const { participationId, answer, decision, saidAt, reason, substituteName, substitutePost, substituteId } = row
-  const about = { participationId, scope: scopeOf(row), answer, decision, saidAt, reason }
-  return { ...about, substituteName, substitutePost, substituteId, decidedBy: row.decidedByName }
-}
+import type { Presence } from "../rules/at-meeting"
+import { presenceOfRows } from "../rules/stored"
 
 /**
  * What holds of the coming of everybody in an event who asked for leave or a substitute, for any part of it. Callers
@@ -19,7 +12,7 @@ export async function presenceOf(eventId: string, tx: Tx = db()): Promise<Presen
     where: { participation: asked, endedAt: null, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  return presenceIndex(rows.map(saidOf))
+  return presenceOfRows(rows)
 }
 
 /**
@@ -33,7 +26,7 @@ export async function presenceOfPeople(
     where: { participationId: { in: [...participationIds] }, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  const presence = presenceIndex(rows.filter((row) => row.endedAt === null).map(saidOf))
+  const presence = presenceOfRows(rows.filter((row) => row.endedAt === null))
   const turns = new Map<string, number>()
   for (const { participationId, decidedAt, endedAt } of rows)
     if (decidedAt) turns.set(participationId, (turns.get(participationId) ?? 0) + (endedAt ? 2 : 1))
@@ -46,5 +39,5 @@ export async function answersIn(eventId: string, tx: Tx = db()): Promise<Presenc
     where: { participation: { eventId }, endedAt: null, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  return presenceIndex(rows.map(saidOf))
+  return presenceOfRows(rows)
 }

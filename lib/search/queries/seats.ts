@@ -1,8 +1,8 @@
 import { db } from "@/lib/platform/db"
-import { storedHall } from "@/lib/venues/queries/halls"
 import { findSeats } from "@/lib/venues/rules/find-seats"
 import { hallGeometry } from "@/lib/venues/rules/geometry"
 import { seatName } from "@/lib/venues/rules/seat-name"
+import { storedHall } from "@/lib/venues/rules/stored"
 import type { Seat } from "@/lib/venues/schema"
 import type { SearchHit } from "../schema"
 

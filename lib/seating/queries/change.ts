@@ -5,8 +5,9 @@ import type { Actor } from "@/lib/kernel/actor"
 import { type Proposals, proposeChange } from "../rules/change/propose"
 import { type ChangeInput, outOf } from "../rules/change/sort-out"
 import { awayAfter, sharedChange } from "../rules/shared-hall"
+import { engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
 import type { ChangeProposal, LateChangeView, SeatChange } from "../schema/change"
-import { engineInput, type SeatingSituation, type StoredPlan, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 /** The plan in the form the rules for late changes need. */
 export function changeInput(

@@ -5,7 +5,8 @@ import { displayNames } from "@/lib/people/rules/display-names"
 import { db } from "@/lib/platform/db"
 import type { HallGeometry } from "@/lib/venues/schema"
 import { changeOver, type RoomTurn } from "../rules/change/change-over"
-import { type SeatingSituation, seatingSituations } from "./situation"
+import type { SeatingSituation } from "../rules/situation"
+import { seatingSituations } from "./situation"
 
 export type ChangeOverPage = {
   event: EventHead

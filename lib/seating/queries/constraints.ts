@@ -7,11 +7,12 @@ import { groupsOf } from "@/lib/people/queries/participants"
 import { defaultConstraints } from "../rules/constraints/defaults"
 import { judgeConstraints } from "../rules/constraints/judge"
 import { explainInfeasible } from "../rules/feasible/explain"
+import { engineInput } from "../rules/situation"
 import type { Constraint } from "../schema/constraint"
 import type { ConstraintsDto } from "../schema/constraints-page"
 import { constraintsDigest } from "./constraints-digest"
 import { groupsDto, peopleDto } from "./people"
-import { engineInput, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 export type ConstraintsPage = {
   event: EventHead

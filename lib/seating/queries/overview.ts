@@ -2,32 +2,15 @@ import { mayEditArea, mayReadFindings } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { oncePer } from "@/lib/kernel/recent"
-import { kindRules } from "@/lib/meetings/schema/kinds"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { chosenFindings } from "../checks"
-import { checkSeating } from "../rules/check"
-import { deputyRanks } from "../rules/check-delegations"
 import type { RostrumAlarm } from "../rules/release/difference"
-import type { SeatingFinding } from "../schema"
+import type { SeatingSituation } from "../rules/situation"
+import { type SeatingState, statesOf } from "../rules/states"
 import { historyOf } from "./history"
 import { rostrumAlarms } from "./release"
-import { engineInput, type SeatingSituation, seatingSituations } from "./situation"
-
-/** The state of the seating of one meeting. */
-export type SeatingState = {
-  meetingId: string
-  code: string
-  title: string
-  kind: string
-  /** Minutes since the epoch (UTC); null = not scheduled yet. */
-  from: number | null
-  hallId: string
-  hallName: string
-  attending: number
-  plan: { id: string; seated: number; unseated: number; locked: number; findings: SeatingFinding[] } | null
-}
+import { seatingSituations } from "./situation"
 
 /**
  * The seating of all meetings in rooms with a hall, with its findings. Registration is included only if it has a plan.
@@ -39,49 +22,8 @@ export async function seatingStates(
   situations?: readonly SeatingSituation[],
 ): Promise<SeatingState[]> {
   const all = situations ?? (await seatingSituations(event.id, null, tx))
-  const history = await historyOf(event, { tx })
-  const ranksOf = oncePer((participants: SeatingSituation["participants"]) =>
-    deputyRanks({ participants, customs: event.settings }),
-  )
-  return all.flatMap((situation) => {
-    const { meeting, hall, plan, attendIds } = situation
-    if (!hall || (!plan && !kindRules(meeting.kind).seated)) return []
-    const seated = new Set(plan?.seats.map((seat) => seat.participationId))
-    return {
-      meetingId: meeting.id,
-      code: meeting.code,
-      title: meeting.title,
-      kind: meeting.kind,
-      from: meeting.from,
-      hallId: hall.id,
-      hallName: hall.name,
-      attending: attendIds.length,
-      plan: plan && {
-        id: plan.id,
-        seated: seated.size,
-        unseated: attendIds.filter((id) => !seated.has(id)).length,
-        locked: plan.seats.filter((seat) => seat.locked).length,
-        findings: [
-          ...strayPlan(situation),
-          ...checkSeating({
-            ...engineInput(situation, hall.geometry, event.settings, plan.settings),
-            seats: plan.seats,
-            holds: plan.holds,
-            reserves: plan.reserves,
-            history,
-            nameRank: ranksOf(situation.participants),
-          }),
-        ],
-      },
-    }
-  })
+  return statesOf(all, event.settings, await historyOf(event, { tx }))
 }
-
-/** Seats planned for a hall the meeting has left. They are kept, to be carried over or arranged anew. */
-const strayPlan = ({ meeting, plan, hall, roomHallId }: SeatingSituation): SeatingFinding[] =>
-  plan && hall && plan.seats.length > 0 && meeting.roomId !== null && roomHallId !== plan.hallId
-    ? [{ code: "other_hall", severity: "blocksPublishing", participationIds: [], seatIds: [], hall: hall.name }]
-    : []
 
 export type SeatingOverview = {
   event: EventHead

@@ -16,13 +16,14 @@ import { movesBetween } from "../rules/moves"
 import { planInOtherHall } from "../rules/other-hall"
 import { seatHall } from "../rules/seat-hall"
 import { keptSeats } from "../rules/shared-hall"
+import { engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
 import type { SeatingNote, SeatingPlanDto, SeatingSeat, SeatingSettings, SeatMove, Unseated } from "../schema"
 import type { ConstraintVerdict } from "../schema/constraint"
 import type { Infeasible } from "../schema/infeasible"
 import { historyOf } from "./history"
 import { groupsDto, peopleDto } from "./people"
 import { planCursor } from "./revision"
-import { engineInput, type SeatingSituation, type StoredPlan, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 export type SeatingPage = {
   event: EventHead

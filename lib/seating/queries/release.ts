@@ -3,12 +3,14 @@ import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupsOf } from "@/lib/people/queries/participants"
 import { db, type Tx } from "@/lib/platform/db"
-import { storedHall } from "@/lib/venues/queries/halls"
+import { storedHall } from "@/lib/venues/rules/stored"
 import { type RostrumAlarm, rostrumAlarmOf } from "../rules/release/difference"
-import { freezeSeating, namedSeats } from "../rules/release/freeze"
+import { freezeSeating } from "../rules/release/freeze"
+import type { SeatingSituation } from "../rules/situation"
+import { alarmsOf } from "../rules/states"
 import type { ReleaseHead, ReleaseSnapshot } from "../schema/release"
 import { releaseFormat } from "../schema/release-format"
-import { type SeatingSituation, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 const HEAD = {
   id: true,
@@ -119,14 +121,5 @@ export async function rostrumAlarms(
     distinct: ["planId"],
     orderBy: [{ planId: "asc" }, { number: "desc" }],
   })
-  const last = new Map(approved.map((release) => [release.planId, release]))
-  return new Map(
-    situations.flatMap(({ meeting, plan, hall, participants }) => {
-      const release = plan && last.get(plan.id)
-      if (!release || !hall) return []
-      const now = { people: participants, seats: namedSeats(hall.geometry, plan.seats) }
-      const alarm = rostrumAlarmOf(release.number, releaseFormat.open(release.snapshot), now)
-      return alarm ? [[meeting.id, alarm] as const] : []
-    }),
-  )
+  return alarmsOf(situations, approved)
 }

@@ -11,10 +11,11 @@ import { deputySeats } from "../rules/rotation/rows"
 import { sitsApart } from "../rules/rotation/sits-apart"
 import { blockShift, turnOf } from "../rules/rotation/turn"
 import { seatHall } from "../rules/seat-hall"
+import { engineInput, type SeatingSituation } from "../rules/situation"
 import type { SeatingSettings, SeatTaken } from "../schema"
 import type { PastSeat } from "../schema/history"
 import { historyOf } from "./history"
-import { engineInput, type SeatingSituation, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 export type RotationPerson = PersonFairness & {
   participationId: string

@@ -4,12 +4,13 @@ import type { Actor } from "@/lib/kernel/actor"
 import { listedPeople } from "@/lib/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import { db } from "@/lib/platform/db"
-import { storedHall } from "@/lib/venues/queries/halls"
+import { storedHall } from "@/lib/venues/rules/stored"
 import { companyOf, peopleIn } from "../rules/constraints/who-where"
+import { engineInput } from "../rules/situation"
 import { tableWishes } from "../rules/tables/wishes"
 import { DIETS, type TablePerson, type TableSettings, type TableWish } from "../schema/table"
 import { type SeatingPage, seatingPlanFor } from "./plan"
-import { engineInput, seatingSituations } from "./situation"
+import { seatingSituations } from "./situation"
 
 /** The data of the page of tables, in addition to the plan. */
 export type TablesPage = SeatingPage & {

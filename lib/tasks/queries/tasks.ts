@@ -5,6 +5,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { mayReadTasks } from "../policy"
 import { keyTaskGaps } from "../rules/key-tasks"
+import { soonestFirst } from "../rules/order"
 import { isCalledOff, peopleOfTask, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
 import { staffChoices } from "./staff"
@@ -42,10 +43,7 @@ export async function taskRecordsAgain(
   changed: ReadonlySet<string>,
 ): Promise<TaskRecord[]> {
   const all = [...before.filter(({ id }) => !changed.has(id)), ...(await taskRecords(eventId, db(), [...changed]))]
-  const due = ({ dueAt }: TaskRecord): number => (dueAt ? Date.parse(dueAt) : Number.MAX_SAFE_INTEGER)
-  return all.sort(
-    (a, b) => due(a) - due(b) || a.position - b.position || a.priority - b.priority || (a.id < b.id ? -1 : 1),
-  )
+  return soonestFirst(all)
 }
 
 /** Who answers for which area. Callers check permissions. */

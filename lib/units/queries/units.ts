@@ -7,7 +7,6 @@ import type { Locale } from "@/lib/kernel/locale"
 import { LOCALES } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
-import { pick } from "@/lib/kernel/pick"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/notices/policy"
 import { saidAbout } from "@/lib/notices/queries/receipts"
@@ -20,13 +19,12 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { readTables } from "@/lib/platform/xlsx"
 import { awaitingHeads } from "@/lib/presence/queries/leave-rules"
-import { standingOf } from "@/lib/presence/rules/answer"
 import { WHOLE_EVENT } from "@/lib/presence/rules/scope"
 import type { UnitFacts } from "../checks"
-import { answersAgree, replyText, unitsOfPerson } from "../rules/replies"
+import { unitMembers } from "../rules/members"
+import { replyText } from "../rules/replies"
 import { readReplies } from "../rules/sheet"
 import type { ReplyLine, UnitMember } from "../schema"
-import { unitReply } from "../schema"
 /** The people of an event whom a unit can answer for, or `only` those. Callers check permissions. */
 export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: string[]): Promise<UnitMember[]> {
   const participation = { eventId, id: only && { in: only } }
@@ -38,26 +36,7 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
       select: { id: true, participationId: true, answer: true, decision: true, substituteName: true },
     }),
   ])
-  const replyOf = new Map(replies.map((row) => [row.participationId, row]))
-  const answerOf = new Map(answers.map((row) => [row.participationId, row]))
-  return people
-    .filter(({ category, standsForId }) => category !== "STAFF" && !standsForId)
-    .map((person) => {
-      const row = replyOf.get(person.id)
-      const own = answerOf.get(person.id)
-      const reply = row
-        ? { ...unitReply.parse(row.content), ...pick(row, ["authorName", "adopted", "presenceId"]) }
-        : null
-      const disputed = Boolean(reply && own && own.id !== row?.yieldsToId && !answersAgree(reply, own))
-      return {
-        ...pick(person, ["id", "name", "post", "category"]),
-        reply,
-        disputed,
-        units: unitsOfPerson(person),
-        presenceId: own?.id ?? "",
-        standing: own ? standingOf(own) : "unanswered",
-      }
-    })
+  return unitMembers(people, replies, answers)
 }
 
 /** Whom an actor answers for: the office for everybody, a liaison for their units. Null for anybody else. */

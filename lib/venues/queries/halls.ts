@@ -1,18 +1,10 @@
 import type { Actor } from "@/lib/kernel/actor"
-import { Recent } from "@/lib/kernel/recent"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadVenues } from "../policy"
-import { type HallDescription, type HallDto, hallDescription } from "../schema"
+import { storedHall } from "../rules/stored"
+import type { HallDto } from "../schema"
 
 const withRoom = { room: { include: { venue: { select: { name: true } } } } } as const
-
-const descriptions = new Recent<HallDescription>(8)
-
-/** Reads a stored description. Equal ones give the same object, so that the hall's geometry is computed once. */
-export function storedHall(description: unknown): HallDescription {
-  const text = JSON.stringify(description)
-  return descriptions.get(text) ?? descriptions.set(text, hallDescription.parse(description))
-}
 
 async function findHall(where: { id: string } | { roomId: string }, tx: Tx): Promise<HallDto | null> {
   const row = await tx.hall.findUnique({ where, include: withRoom })

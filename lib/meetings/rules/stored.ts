@@ -1,0 +1,43 @@
+import { z } from "zod"
+import { toMinutes } from "@/lib/kernel/interval"
+import { type MeetingPlan, type ScopeItem, waitsFor } from "../schema"
+
+/** A meeting as the database and an event file hold it, with its scopes and its agenda in their order. */
+type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsFor" | "scopes"> & {
+  readonly startsAt: Date | null
+  readonly endsAt: Date | null
+  readonly cancelledAt: Date | null
+  readonly waitsFor: unknown
+  readonly scopes: readonly {
+    role: string
+    kind: string
+    ref: string
+    participationId: string | null
+    optional: boolean
+  }[]
+  readonly createdAt?: Date
+  readonly imported: unknown
+}
+
+/** Converts a stored meeting to the form the rules use. */
+export const planOfRow = ({
+  startsAt,
+  endsAt,
+  cancelledAt,
+  scopes,
+  agenda,
+  createdAt: _,
+  imported: _imported,
+  ...row
+}: MeetingRow): MeetingPlan => ({
+  ...row,
+  from: startsAt && toMinutes(startsAt),
+  to: endsAt && toMinutes(endsAt),
+  cancelled: cancelledAt !== null,
+  waitsFor: z.array(waitsFor).catch([]).parse(row.waitsFor),
+  scopes: scopes.map(
+    ({ role, kind, ref, participationId, optional }) =>
+      ({ role, kind, ref, participationId, ...(optional ? { optional } : {}) }) as ScopeItem,
+  ),
+  agenda: agenda.map(({ title, minutes, speaker }) => ({ title, minutes, speaker })),
+})

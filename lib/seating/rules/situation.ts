@@ -1,0 +1,182 @@
+import type { EventSettings } from "@/lib/events/schema"
+import { SEATED_ROLES } from "@/lib/meetings/rules/needs-seat"
+import { resolveScope } from "@/lib/meetings/rules/resolve"
+import { indexRoster } from "@/lib/meetings/rules/roster-index"
+import type { MeetingPlan } from "@/lib/meetings/schema"
+import type { Participant } from "@/lib/people/schema"
+import type { Presence } from "@/lib/presence/rules/at-meeting"
+import { comingTo } from "@/lib/presence/rules/meeting-lists"
+import { hallGeometry } from "@/lib/venues/rules/geometry"
+import { storedHall } from "@/lib/venues/rules/stored"
+import type { HallDescription, HallGeometry } from "@/lib/venues/schema"
+import {
+  planState,
+  type SeatHallInput,
+  type SeatHold,
+  type SeatingSeat,
+  type SeatingSettings,
+  type SeatReserve,
+  seatingSettings,
+} from "../schema"
+import { type Constraint, storedConstraints } from "../schema/constraint"
+import type { TableSettings } from "../schema/table"
+import { withClosed } from "./closed-seats"
+import { openHolds } from "./hold"
+import { awayNow, type HallFrom, keptSeats } from "./shared-hall"
+
+export type StoredPlan = {
+  id: string
+  revision: number
+  hallId: string
+  settings: SeatingSettings
+  holds: SeatHold[]
+  reserves: SeatReserve[]
+  constraints: Constraint[]
+  tables: TableSettings
+  /** Seats closed for this meeting. They are marked as out of use in `geometry`. */
+  closed: string[]
+  /** People whose seat in the followed plan stays empty at this meeting. */
+  away: string[]
+  seats: SeatingSeat[]
+  /** The plan whose hall seats this one follows. */
+  hallFrom: HallFrom | null
+}
+
+/** Everything needed for the seating of one meeting: participants, hall, current seats. */
+export type SeatingSituation = {
+  meeting: MeetingPlan
+  participants: readonly Participant[]
+  /** Who comes and needs a seat: without people on leave, with substitutes. */
+  attendIds: string[]
+  /** People on leave, or represented, who would need one. */
+  awayIds: string[]
+  presence: Presence
+  /** The hall of the plan, or of the meeting's room while there is no plan; null when the room has none. */
+  hall: { id: string; name: string; description: HallDescription; geometry: HallGeometry } | null
+  /** The hall of the meeting's room. */
+  roomHallId: string | null
+  plan: StoredPlan | null
+}
+
+type HallRow = { readonly id: string; readonly name: string; readonly description: unknown }
+/** A plan as the database and an event file hold it, with its hall and the plan that it follows. */
+type PlanRow = Pick<StoredPlan, "id" | "revision" | "hallId"> & {
+  readonly meetingId: string
+  readonly settings: unknown
+  readonly constraints: unknown
+  readonly hall: HallRow
+  readonly hallFrom: { readonly id: string; readonly meeting: { readonly title: string } } | null
+}
+type SeatsByPlan = ReadonlyMap<string, SeatingSeat[]>
+
+/** Without the seats on the stage, which are never shared. */
+function hallFromOf({ hallFrom }: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): HallFrom | null {
+  if (!hallFrom) return null
+  const stage = new Set(geometry.seats.filter((seat) => seat.area === "stage").map((seat) => seat.id))
+  const seats = (taken.get(hallFrom.id) ?? []).filter((one) => !stage.has(one.seatId))
+  return { planId: hallFrom.id, title: hallFrom.meeting.title, seats }
+}
+
+function storedPlan(row: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): StoredPlan {
+  const { holds, reserves, tables, closed, away, ...settings } = planState.parse(row.settings)
+  const hallFrom = hallFromOf(row, geometry, taken)
+  const seats = taken.get(row.id) ?? []
+  return {
+    id: row.id,
+    revision: row.revision,
+    hallId: row.hallId,
+    settings: seatingSettings.parse(settings),
+    holds: openHolds(holds, seats),
+    reserves: openHolds(reserves, seats),
+    constraints: storedConstraints(row.constraints),
+    tables,
+    closed,
+    away: awayNow(away, hallFrom, seats),
+    seats,
+    hallFrom,
+  }
+}
+
+type Stored = {
+  readonly participants: readonly Participant[]
+  readonly presence: Presence
+  readonly plans: readonly PlanRow[]
+  /** The halls of the meetings' rooms. */
+  readonly halls: readonly (HallRow & { readonly roomId: string })[]
+  /** Plan id → its seats in the order of their ids. */
+  readonly taken: SeatsByPlan
+}
+
+/** The seating of these meetings, from what is stored. Those with neither a hall nor a plan are left out, unless `evenWithoutHall`. */
+export function situationsOf(
+  meetings: readonly MeetingPlan[],
+  { participants, presence, plans, halls, taken }: Stored,
+  evenWithoutHall = false,
+): SeatingSituation[] {
+  const planOf = new Map(plans.map((row) => [row.meetingId, row]))
+  const hallOfRoom = new Map(halls.map((hall) => [hall.roomId, hall]))
+  const drawn = new Map<string, { description: HallDescription; geometry: HallGeometry }>()
+  const drawnOnce = (hall: { id: string; description: unknown }) => {
+    const known = drawn.get(hall.id)
+    if (known) return known
+    const description = storedHall(hall.description)
+    const made = { description, geometry: hallGeometry(description) }
+    drawn.set(hall.id, made)
+    return made
+  }
+  const roster = indexRoster(participants)
+  return meetings.flatMap((meeting) => {
+    const row = planOf.get(meeting.id)
+    const roomHall = meeting.roomId ? hallOfRoom.get(meeting.roomId) : undefined
+    const hall = row?.hall ?? roomHall
+    if (!hall && !evenWithoutHall) return []
+    const drawing = hall ? drawnOnce(hall) : null
+    const plan = row && drawing ? storedPlan(row, drawing.geometry, taken) : null
+    const attendIds = comingTo(meeting, roster, presence, SEATED_ROLES)
+    const coming = new Set(attendIds)
+    return {
+      meeting,
+      participants,
+      attendIds,
+      awayIds: [...resolveScope(meeting.scopes, roster, SEATED_ROLES)].filter((id) => !coming.has(id)),
+      presence,
+      hall:
+        hall && drawing
+          ? {
+              id: hall.id,
+              name: hall.name,
+              description: drawing.description,
+              geometry: withClosed(drawing.geometry, plan?.closed ?? []),
+            }
+          : null,
+      roomHallId: roomHall?.id ?? null,
+      plan,
+    }
+  })
+}
+
+/** The part of a situation that the engine and the checks need. */
+export function engineInput(
+  situation: SeatingSituation,
+  geometry: HallGeometry,
+  customs: EventSettings,
+  settings: SeatingSettings,
+): SeatHallInput {
+  const { meeting, participants, attendIds, plan, presence } = situation
+  const roster = indexRoster(participants)
+  const away = new Set(plan?.away)
+  const group = meeting.scopes.find((item) => item.role === "CHAIR" && item.kind === "EXECUTIVE_GROUP")
+  const input = {
+    geometry,
+    participants,
+    attendIds: away.size === 0 ? attendIds : attendIds.filter((id) => !away.has(id)),
+    chairGroup: group?.ref || null,
+    chairIds: comingTo(meeting, roster, presence, ["CHAIR"]),
+    speakerIds: comingTo(meeting, roster, presence, ["SPEAK"]),
+    kind: meeting.kind,
+    settings,
+    customs,
+    constraints: plan?.constraints ?? [],
+  }
+  return { ...input, locked: keptSeats(plan, input) }
+}

@@ -1,0 +1,95 @@
+import type { EventSettings } from "@/lib/events/schema"
+import { oncePer } from "@/lib/kernel/recent"
+import { kindRules } from "@/lib/meetings/schema/kinds"
+import type { SeatingFinding } from "../schema"
+import type { PastSeat } from "../schema/history"
+import { releaseFormat } from "../schema/release-format"
+import { checkSeating } from "./check"
+import { deputyRanks } from "./check-delegations"
+import { type RostrumAlarm, rostrumAlarmOf } from "./release/difference"
+import { namedSeats } from "./release/freeze"
+import { engineInput, type SeatingSituation } from "./situation"
+
+/** The state of the seating of one meeting. */
+export type SeatingState = {
+  meetingId: string
+  code: string
+  title: string
+  kind: string
+  /** Minutes since the epoch (UTC); null = not scheduled yet. */
+  from: number | null
+  hallId: string
+  hallName: string
+  attending: number
+  plan: { id: string; seated: number; unseated: number; locked: number; findings: SeatingFinding[] } | null
+}
+
+/** The seating of meetings in rooms with a hall, with its findings. Registration is included only if it has a plan. */
+export function statesOf(
+  situations: readonly SeatingSituation[],
+  customs: EventSettings,
+  history: readonly PastSeat[],
+): SeatingState[] {
+  const ranksOf = oncePer((participants: SeatingSituation["participants"]) => deputyRanks({ participants, customs }))
+  return situations.flatMap((situation) => {
+    const { meeting, hall, plan, attendIds } = situation
+    if (!hall || (!plan && !kindRules(meeting.kind).seated)) return []
+    const seated = new Set(plan?.seats.map((seat) => seat.participationId))
+    return {
+      meetingId: meeting.id,
+      code: meeting.code,
+      title: meeting.title,
+      kind: meeting.kind,
+      from: meeting.from,
+      hallId: hall.id,
+      hallName: hall.name,
+      attending: attendIds.length,
+      plan: plan && {
+        id: plan.id,
+        seated: seated.size,
+        unseated: attendIds.filter((id) => !seated.has(id)).length,
+        locked: plan.seats.filter((seat) => seat.locked).length,
+        findings: [
+          ...strayPlan(situation),
+          ...checkSeating({
+            ...engineInput(situation, hall.geometry, customs, plan.settings),
+            seats: plan.seats,
+            holds: plan.holds,
+            reserves: plan.reserves,
+            history,
+            nameRank: ranksOf(situation.participants),
+          }),
+        ],
+      },
+    }
+  })
+}
+
+/** Seats planned for a hall the meeting has left. They are kept, to be carried over or arranged anew. */
+const strayPlan = ({ meeting, plan, hall, roomHallId }: SeatingSituation): SeatingFinding[] =>
+  plan && hall && plan.seats.length > 0 && meeting.roomId !== null && roomHallId !== plan.hallId
+    ? [{ code: "other_hall", severity: "blocksPublishing", participationIds: [], seatIds: [], hall: hall.name }]
+    : []
+
+/** By meeting id, the stages that have changed since they were approved. `approved`: the newest approved release of each plan. */
+export function alarmsOf(
+  situations: readonly SeatingSituation[],
+  approved: readonly { planId: string; number: number; snapshot: unknown }[],
+): Map<string, RostrumAlarm> {
+  const last = new Map(approved.map((release) => [release.planId, release]))
+  return new Map(
+    situations.flatMap(({ meeting, plan, hall, participants }) => {
+      const release = plan && last.get(plan.id)
+      if (!release || !hall) return []
+      const now = { people: participants, seats: namedSeats(hall.geometry, plan.seats) }
+      const alarm = rostrumAlarmOf(release.number, releaseFormat.open(release.snapshot), now)
+      return alarm ? [[meeting.id, alarm] as const] : []
+    }),
+  )
+}
+
+/** The meetings that have a plan, as the checks read them. */
+export const seatedMeetings = (states: readonly SeatingState[], alarms: ReadonlyMap<string, RostrumAlarm>) =>
+  states.flatMap(({ meetingId, title, from, plan }) =>
+    plan ? [{ meetingId, title, from, findings: plan.findings, alarm: alarms.get(meetingId) ?? null }] : [],
+  )
