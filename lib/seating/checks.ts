@@ -81,10 +81,7 @@ export const seatingChecks = defineChecks({
       const found: Found<Code>[] = findings.map((finding) => ({
         ...ofMeeting(meeting, finding.code, finding),
         ...gravityOf(finding),
-        members:
-          "names" in finding && finding.code !== "constraint_broken"
-            ? { of: "", each: finding.participationIds }
-            : undefined,
+        members: "names" in finding ? { of: "", each: finding.participationIds } : undefined,
       }))
       if (!alarm) return found
       const { number, people, names } = alarm

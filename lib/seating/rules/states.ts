@@ -9,6 +9,7 @@ import { deputyRanks } from "./check-delegations"
 import { type RostrumAlarm, rostrumAlarmOf } from "./release/difference"
 import { namedSeats } from "./release/freeze"
 import { engineInput, type SeatingSituation } from "./situation"
+import { strayPlan } from "./stray-plan"
 
 /** The state of the seating of one meeting. */
 export type SeatingState = {
@@ -64,12 +65,6 @@ export function statesOf(
     }
   })
 }
-
-/** Seats planned for a hall the meeting has left. They are kept, to be carried over or arranged anew. */
-const strayPlan = ({ meeting, plan, hall, roomHallId }: SeatingSituation): SeatingFinding[] =>
-  plan && hall && plan.seats.length > 0 && meeting.roomId !== null && roomHallId !== plan.hallId
-    ? [{ code: "other_hall", severity: "blocksPublishing", participationIds: [], seatIds: [], hall: hall.name }]
-    : []
 
 /** By meeting id, the stages that have changed since they were approved. `approved`: the newest approved release of each plan. */
 export function alarmsOf(

@@ -2,107 +2,105 @@ import { expect, test } from "vitest"
 import { findingWords } from "@/lib/checks/queries/words"
 import { CHECKS, type EventSnapshot } from "@/lib/checks/rules/registry"
 import { checkLines, type FindMemory, findAll } from "@/lib/findings/rules/find"
+import type { Finding } from "@/lib/findings/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { wordsFor } from "@/lib/platform/messages"
 import { randomOf } from "../seating/constraints/small"
-import { type CleanEvent, cleanEvent } from "./clean-event"
+import { cleanEvent } from "./clean-event"
 import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
 import { cleanNotices, NOTICE_FAULTS } from "./notice-faults"
+import { cleanSchedule, SCHEDULE_FAULTS } from "./schedule-faults"
+import { cleanSeats, SEAT_FAULTS, seatFacts } from "./seat-faults"
 
-// Conflicts, seats, key tasks and stale prints have tables and properties of their own, beside their rules.
-// The clean event lacks the parts that only they read.
-const DETAILS = CHECKS.filter(({ words }) => words === "details")
-// Those of the day itself are tried on an event that has run sheets, a roster and plans.
-const OF_THE_DAY = DETAILS.filter(({ noun }) => ["runSheet", "duty", "incidents"].includes(noun))
-const OF_NOTICES = DETAILS.filter(({ noun }) => ["units", "letters"].includes(noun))
-const LATER_CODES = Object.keys({ ...DAY_FAULTS, ...NOTICE_FAULTS })
-const found = (event: CleanEvent, memory?: FindMemory) =>
-  findAll(
-    "duty" in event ? OF_THE_DAY : "letters" in event ? OF_NOTICES : DETAILS,
-    event as unknown as EventSnapshot,
-    {},
-    memory,
-  )
-const codesIn = (event: CleanEvent) =>
-  found(event)
-    .map(({ code }) => code)
-    .sort()
-const CODES = FAULTS.map(([code]) => code).sort()
+type Snapshot = Partial<EventSnapshot>
 
-function broken(code: string, n: number): CleanEvent {
-  if (code in NOTICE_FAULTS) {
-    const told = cleanNotices()
-    NOTICE_FAULTS[code]?.(told, n)
-    return told
+/**
+ * Something clean and the faults that can be planted in it. It is checked by every set that has one of these codes, so a check
+ * that is added to a set has to be silent on it.
+ */
+function ground<Clean>(
+  name: string,
+  clean: () => Clean,
+  faults: Readonly<Record<string, (clean: Clean, n: number) => unknown>>,
+  snapshotOf: (planted: Clean) => Snapshot,
+  mutations = 12,
+) {
+  const sets = CHECKS.filter(({ checks }) => Object.keys(checks).some((code) => code in faults))
+  const found = (snapshot: Snapshot, memory?: FindMemory) => findAll<EventSnapshot>(sets, snapshot, {}, memory)
+  const broken = (codes: readonly string[], n: number): Snapshot => {
+    const planted = clean()
+    for (const [at, code] of codes.entries()) faults[code]?.(planted, n + at)
+    return snapshotOf(planted)
   }
-  if (code in DAY_FAULTS) {
-    const day = cleanDay()
-    DAY_FAULTS[code]?.(day, n)
-    return day
-  }
-  const event = cleanEvent()
-  for (const [own, plant] of FAULTS) if (own === code) plant(event, n)
-  return event
+  return { name, codes: Object.keys(faults), mutations, found, broken }
 }
 
-test("a clean event has no finding, and every check has a fault to find", () => {
-  expect(codesIn(cleanEvent())).toEqual([])
-  expect([cleanDay(), cleanNotices()].flatMap(codesIn)).toEqual([])
-  expect([...CODES, ...LATER_CODES].sort()).toEqual(
-    checkLines(DETAILS)
-      .map(({ code }) => code)
-      .sort(),
-  )
-})
+const EVENT = ground("event", cleanEvent, FAULTS, (event) => event, 160)
+const GROUNDS = [
+  EVENT,
+  ground("day", cleanDay, DAY_FAULTS, (day) => day),
+  ground("notices", cleanNotices, NOTICE_FAULTS, (event) => event),
+  ground("schedule", cleanSchedule, SCHEDULE_FAULTS, (schedule) => schedule),
+  ground("seats", cleanSeats, SEAT_FAULTS, seatFacts),
+]
+const PROOFS = GROUNDS.flatMap((proof) => proof.codes.map((code) => ({ ...proof, code })))
+const codesOf = (findings: readonly { code: string }[]) => findings.map(({ code }) => code).sort()
 
-test.each(CODES)("%s alone is found in each of 160 mutations that break it", (code) => {
-  for (let n = 0; n < 160; n++) expect(codesIn(broken(code, n)), `mutation ${n}`).toEqual([code])
-})
-
-test.each(LATER_CODES)("%s alone is found wherever it is planted, and can be said in both languages", (code) => {
-  for (let n = 0; n < 12; n++) expect(codesIn(broken(code, n)), `mutation ${n}`).toEqual([code])
+function expectWords(findings: readonly Finding[]): void {
   for (const locale of ["zh-CN", "en"] as const)
-    expect(found(broken(code, 0)).map(findingWords(locale, "Asia/Shanghai").finding).join()).not.toMatch(
-      /[{}]|findings\.|undefined/,
-    )
+    expect(findings.map(findingWords(locale, "Asia/Shanghai").finding).join()).not.toMatch(/[{}]|findings\.|undefined/)
+}
+
+test("every check has a fault to find", () => {
+  expect(codesOf(PROOFS)).toEqual(codesOf(checkLines(CHECKS)))
 })
+
+test.each(GROUNDS)("without a fault nothing is found in the $name", ({ found, broken }) => {
+  expect(codesOf(found(broken([], 0)))).toEqual([])
+})
+
+test.each(PROOFS)(
+  "$code alone is found in each of $mutations mutations that break it, and can be said in both languages",
+  ({ code, mutations, found, broken }) => {
+    for (let n = 0; n < mutations; n++) expect(codesOf(found(broken([code], n))), `mutation ${n}`).toEqual([code])
+    expectWords(found(broken([code], 0)))
+  },
+)
 
 test("all faults in one plan are found once each, and can be said in both languages", () => {
-  const event = cleanEvent()
-  for (const [n, [, plant]] of FAULTS.entries()) plant(event, n)
-  expect(codesIn(event)).toEqual(CODES)
-  for (const locale of ["zh-CN", "en"] as const)
-    for (const one of found(event))
-      expect(findingWords(locale, event.event.zone).finding(one)).not.toMatch(/[{}]|findings\.|undefined/)
+  const findings = EVENT.found(EVENT.broken(EVENT.codes, 0))
+  expect(codesOf(findings)).toEqual(EVENT.codes.toSorted())
+  expectWords(findings)
 })
 
-test.each([
-  { part: "plan", codes: CODES },
-  { part: "day", codes: Object.keys(DAY_FAULTS) },
-  { part: "notices", codes: Object.keys(NOTICE_FAULTS) },
-])("checking only what changed of the $part gives what a full run gives", ({ codes }) => {
-  const memory: FindMemory = new Map()
-  const random = randomOf(14)
-  let last = cleanEvent()
-  for (let n = 0; n < 7 * codes.length; n++) {
-    const next = broken(codes[random(codes.length)] ?? "", n)
-    last = {
-      ...last,
-      ...Object.fromEntries(
-        Object.entries(next).filter(([part, value]) => !isSame(value, last[part as keyof CleanEvent])),
-      ),
+test.each(GROUNDS)(
+  "checking only what changed of the $name gives what a full run gives",
+  ({ codes, found, broken }) => {
+    const memory: FindMemory = new Map()
+    const random = randomOf(14)
+    const plain = (findings: readonly Finding[]) => findings.map(({ cures: _, ...finding }) => finding)
+    let last = broken([], 0)
+    for (let n = 0; n < 7 * codes.length; n++) {
+      const next = broken([codes[random(codes.length)] ?? ""], n)
+      last = {
+        ...last,
+        ...Object.fromEntries(
+          Object.entries(next).filter(([part, value]) => !isSame(value, last[part as keyof Snapshot])),
+        ),
+      }
+      expect(plain(found(last, memory))).toEqual(plain(found(next)))
     }
-    expect(found(last, memory)).toEqual(found(next))
-  }
-})
+  },
+)
 
 test("docs/checks.md lists every check", async () => {
   const said = (locale: Locale, key: string) => messageOfData(wordsFor(locale, "findings"), key)
   const lines = CHECKS.flatMap(({ checks }) => Object.entries(checks)).map(([code, { severity, source }], at) => {
-    const example = found(broken(code, 0)).map(findingWords("zh-CN", "Asia/Shanghai").finding)
+    const proof = PROOFS.find((own) => own.code === code)
+    const example = proof?.found(proof.broken([code], 0)).map(findingWords("zh-CN", "Asia/Shanghai").finding)
     return `| ${[at + 1, `\`${code}\``, said("zh-CN", `titles.${code}`), said("en", `explain.${code}`), severity, source, example].join(" | ")} |\n`
   })
   const head =

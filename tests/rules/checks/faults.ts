@@ -186,4 +186,4 @@ const ofTextsAndTasks: Record<string, Fault> = {
   area_without_task: ({ work }, n) => work.splice(1 + (n % 23), 1),
 }
 
-export const FAULTS = Object.entries({ ...ofPlan, ...ofPeople, ...ofTextsAndTasks })
+export const FAULTS = { ...ofPlan, ...ofPeople, ...ofTextsAndTasks }
