@@ -22,9 +22,15 @@ export function dayIn({ MandateChange, Participation, Register }: FileTables): D
 }
 
 /** The roster. A file knows nothing of shifts in other events. */
-export function dutyIn(tables: FileTables, event: EventHead, { ownDays }: OfficeSettings, presence: Presence): DutyFacts {
-  const shifts = sortedBy(tables.DutyShift, ({ startsAt, role }) => [timeOf(startsAt), role]).map(({ eventId: _, ...row }) =>
-    shiftOfRow({ ...dated(row, "startsAt", "endsAt", "takenAt"), revision: 0 }, { zone: event.zone, ownDays }),
+export function dutyIn(
+  tables: FileTables,
+  event: EventHead,
+  { ownDays }: OfficeSettings,
+  presence: Presence,
+): DutyFacts {
+  const shifts = sortedBy(tables.DutyShift, ({ startsAt, role }) => [timeOf(startsAt), role]).map(
+    ({ eventId: _, ...row }) =>
+      shiftOfRow({ ...dated(row, "startsAt", "endsAt", "takenAt"), revision: 0 }, { zone: event.zone, ownDays }),
   )
   const members = sortedBy(tables.DutyMember, ({ participationId }) => [participationId]).map(
     ({ participationId: id, role, since }) => ({ id, role, since: since === null ? null : toMinutes(new Date(since)) }),
@@ -45,7 +51,10 @@ export function dutyIn(tables: FileTables, event: EventHead, { ownDays }: Office
 /** The contingency plans, and the incidents, newest first. */
 export function troubleIn({ ContingencyPlan, Incident, IncidentEntry }: FileTables): TroubleFacts {
   const entries = groupedBy(
-    sortedBy(IncidentEntry, ({ at, id }) => [timeOf(at), id]).map(({ photo: _, at, ...entry }) => ({ ...entry, at: toMinutes(new Date(at)) })),
+    sortedBy(IncidentEntry, ({ at, id }) => [timeOf(at), id]).map(({ photo: _, at, ...entry }) => ({
+      ...entry,
+      at: toMinutes(new Date(at)),
+    })),
     ({ incidentId }) => incidentId,
   )
   return {

@@ -60,7 +60,8 @@ function receiptsIn(tables: FileTables) {
 /** Where the notices stand. The outbox is not in a file, so a refusal sent by another channel than mail counts as untold. */
 export function noticesIn(tables: FileTables): NoticeFacts {
   const receipts = receiptsIn(tables)
-  const whose = (state: "unanswered" | "unseen" | "outdated") => receipts.flatMap((receipt) => (receipt[state] ? receipt.id : []))
+  const whose = (state: "unanswered" | "unseen" | "outdated") =>
+    receipts.flatMap((receipt) => (receipt[state] ? receipt.id : []))
   const standing = tables.Presence.filter(({ endedAt }) => endedAt === null)
   const who = (is: (answer: Answer) => boolean) => standing.filter(is).map(({ participationId }) => participationId)
   const sentTo = new Set(tables.NoticeRecipient.map(({ participationId }) => participationId))
@@ -85,7 +86,10 @@ export function noticesIn(tables: FileTables): NoticeFacts {
         !hasLooked(participationId, decidedAt),
     ),
     leaves: sortedBy(standing, ({ id }) => [id])
-      .filter(({ answer, noticeId, decision }) => answer === "LEAVE" && noticeId === null && decision && decision !== "REFUSED")
+      .filter(
+        ({ answer, noticeId, decision }) =>
+          answer === "LEAVE" && noticeId === null && decision && decision !== "REFUSED",
+      )
       .map((leave) => pick(leave, ["participationId", "meetingId", "from", "to", "saidAt", "reason"])),
   }
 }
@@ -100,9 +104,16 @@ function callsDueIn(tables: FileTables, { settings }: EventHead, now: Date): str
   const isSilent = (participationId: string, notice: Notice): boolean =>
     !answersOf
       .get(participationId)
-      ?.some((answer) => answers(answer, notice) || (notice.asksAbout !== "NOTICE" && timeOf(answer.saidAt) >= timeOf(notice.createdAt)))
+      ?.some(
+        (answer) =>
+          answers(answer, notice) ||
+          (notice.asksAbout !== "NOTICE" && timeOf(answer.saidAt) >= timeOf(notice.createdAt)),
+      )
   return sortedBy(tables.Notice, ({ id }) => [id])
-    .filter(({ wantsAnswer, answerBy }) => wantsAnswer && answerBy !== null && timeOf(answerBy) <= now.getTime() + hours * 3_600_000)
+    .filter(
+      ({ wantsAnswer, answerBy }) =>
+        wantsAnswer && answerBy !== null && timeOf(answerBy) <= now.getTime() + hours * 3_600_000,
+    )
     .filter(({ meetingId }) => ahead.some(({ id }) => id === (meetingId ?? id)))
     .filter((notice) => recipients.get(notice.id)?.some(({ participationId }) => isSilent(participationId, notice)))
     .map(({ title }) => title)

@@ -18,7 +18,15 @@ import type { RoomDto } from "@/lib/venues/schema"
 import type { FileTables } from "../../schema/tables"
 import { byId, dated, rowAt, sortedBy, timeOf } from "./rows"
 
-const PARTICIPANT = ["id", "personId", "groupId", "groupShortName", "groupPosition", "standsForId", ...PLANNED_FIELDS] as const
+const PARTICIPANT = [
+  "id",
+  "personId",
+  "groupId",
+  "groupShortName",
+  "groupPosition",
+  "standsForId",
+  ...PLANNED_FIELDS,
+] as const
 
 function participantsIn({ Participation, Person, Group }: FileTables): Participant[] {
   const persons = byId(Person)
@@ -71,7 +79,9 @@ function roomsIn({ Room, Venue, Hall }: FileTables): RoomDto[] {
 /** What holds of the coming of everybody who asked for leave or a substitute. */
 export function presenceIn({ Presence }: FileTables): Presence {
   const standing = Presence.filter(({ endedAt, noticeId }) => endedAt === null && noticeId === null)
-  const asking = new Set(standing.flatMap(({ answer, participationId }) => (answer === "ATTEND" ? [] : participationId)))
+  const asking = new Set(
+    standing.flatMap(({ answer, participationId }) => (answer === "ATTEND" ? [] : participationId)),
+  )
   return presenceOfRows(
     sortedBy(standing, ({ saidAt, id }) => [timeOf(saidAt), id])
       .filter(({ participationId }) => asking.has(participationId))
@@ -80,7 +90,12 @@ export function presenceIn({ Presence }: FileTables): Presence {
 }
 
 /** What the conflict engine needs. A file knows nothing of other events. */
-export const planIn = (tables: FileTables, event: EventHead, office: OfficeSettings, presence: Presence): ConflictPlan => ({
+export const planIn = (
+  tables: FileTables,
+  event: EventHead,
+  office: OfficeSettings,
+  presence: Presence,
+): ConflictPlan => ({
   zone: event.zone,
   meetings: meetingsIn(tables),
   participants: participantsIn(tables),

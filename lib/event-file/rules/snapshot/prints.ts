@@ -15,7 +15,10 @@ const planOf = oncePer(({ snapshot }: { snapshot: unknown }): PlanSnapshot => pl
 export function printsIn(tables: FileTables, t: DocumentWords): Pick<EventSnapshot, "prints" | "papers"> {
   const records = sortedBy(tables.PrintRecord, ({ createdAt, id }) => [timeOf(createdAt), id])
     .reverse()
-    .map((row) => ({ ...dated(row, "createdAt"), contents: row.contents === null ? null : printedFormat.open(row.contents) }))
+    .map((row) => ({
+      ...dated(row, "createdAt"),
+      contents: row.contents === null ? null : printedFormat.open(row.contents),
+    }))
   const newest = records.length > 0 ? sortedBy(tables.PlanVersion, ({ number }) => [number]).at(-1) : undefined
   const published = newest ? { ...dated(newest, "publishedAt"), plan: planOf(newest) } : null
   const printedFrom = (kind: string): PlanSnapshot | null => {
@@ -23,7 +26,8 @@ export function printsIn(tables: FileTables, t: DocumentWords): Pick<EventSnapsh
     const version = tables.PlanVersion.find(({ number }) => number === last?.versionNumber)
     return version && version !== newest ? planOf(version) : null
   }
-  const whole = published && staleSince({ schedule: printedFrom("schedule"), slips: printedFrom("slips") }, published.plan, t)
+  const whole =
+    published && staleSince({ schedule: printedFrom("schedule"), slips: printedFrom("slips") }, published.plan, t)
   const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
   return {
     prints: staleAmong(records, published, newestReleases(tables), t).map(countedStale),

@@ -35,7 +35,9 @@ export type Surroundings = {
 function tasksIn({ Task, TaskHelper }: FileTables): TaskRecord[] {
   const helpers = groupedBy(TaskHelper, ({ taskId }) => taskId)
   const helpersOf = (id: string) => (helpers.get(id) ?? []).map(({ participationId }) => participationId).sort()
-  return soonestFirst(Task.map(({ eventId: _, told: _reminded, ...task }) => ({ ...task, helperIds: helpersOf(task.id) })))
+  return soonestFirst(
+    Task.map(({ eventId: _, told: _reminded, ...task }) => ({ ...task, helperIds: helpersOf(task.id) })),
+  )
 }
 
 function listIn({ Participation, Person, PrintedBadge }: FileTables, { coverage }: Surroundings): ListFacts {
@@ -50,7 +52,10 @@ function listIn({ Participation, Person, PrintedBadge }: FileTables, { coverage 
     unreachable: listed.flatMap(({ id, person }) => (person.phone === "" && person.email === "" ? id : [])),
     doubles: sortedBy(doubles, ([key]) => [key]).map(([, same]) => same.map(({ id }) => id)),
     badges: Object.fromEntries(PrintedBadge.map(({ participationId, mark }) => [participationId, mark])),
-    unprintable: unprintableIn(listed.map(({ person }) => person), coverage),
+    unprintable: unprintableIn(
+      listed.map(({ person }) => person),
+      coverage,
+    ),
   }
 }
 
@@ -64,7 +69,12 @@ function textsIn({ Wording, Notice, Letter }: FileTables): CheckedText[] {
   return [...sortedBy(Wording, ({ id }) => [id]), ...newest.map(sentText)]
 }
 
-function lettersIn(tables: FileTables, event: EventHead, office: OfficeSettings, meetings: readonly MeetingPlan[]): LetterFacts[] {
+function lettersIn(
+  tables: FileTables,
+  event: EventHead,
+  office: OfficeSettings,
+  meetings: readonly MeetingPlan[],
+): LetterFacts[] {
   const notices = byId(tables.Notice)
   const works = worksFor(event, office.ownDays)
   return sortedBy(tables.Letter, ({ id }) => [id]).map(({ id, content, signedAt, noticeId }) => ({
@@ -104,7 +114,11 @@ export function snapshotOfFile(file: EventFile, around: Surroundings): EventSnap
     notices: noticesIn(tables),
     day: dayIn(tables),
     units: unitsIn(tables, event, plan.participants, around.now),
-    sheets: sortedBy(tables.RunSheet, ({ meetingId }) => [meetingId]).map(({ content, ...sheet }) => ({ ...sheet, ...content, revision: 0 })),
+    sheets: sortedBy(tables.RunSheet, ({ meetingId }) => [meetingId]).map(({ content, ...sheet }) => ({
+      ...sheet,
+      ...content,
+      revision: 0,
+    })),
     duty: dutyIn(tables, event, office, presence),
     trouble: troubleIn(tables),
   }
