@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
+import { createRequire } from "node:module"
 import path from "node:path"
-import { create } from "fontkit"
 import { productRoot } from "./root"
 
 /** The fonts named in the templates. They come from npm packages, never from the system. */
@@ -19,6 +19,12 @@ const SCRIPTS = [
 
 const pathOf = (face: string): string => path.join(productRoot(), "node_modules/@expo-google-fonts", face)
 
+/** The library is loaded only now: most commands that could need it never do, and it takes a tenth of a second. */
+function openFont(file: string) {
+  const fontkit: typeof import("fontkit") = createRequire(path.join(productRoot(), "package.json"))("fontkit")
+  return fontkit.create(readFileSync(file))
+}
+
 /** Font files of the office for characters that ours lack (生僻字). Letters also use those that the standard names. */
 const officeFonts = (): string[] => (process.env.HUIWU_FONTS ?? "").split(path.delimiter).filter((file) => file !== "")
 
@@ -26,7 +32,7 @@ const officeFonts = (): string[] => (process.env.HUIWU_FONTS ?? "").split(path.d
 export const officeFamilies = (): string[] =>
   officeFonts().map((file) => {
     try {
-      return create(readFileSync(file)).familyName
+      return openFont(file).familyName
     } catch (error) {
       throw new Error(`HUIWU_FONTS: ${file} cannot be read as a font`, { cause: error })
     }
@@ -54,7 +60,7 @@ const coverages = new Map<PrintFace, Coverage>()
 function common(files: readonly string[], others: readonly string[]): Coverage {
   const counts = new Uint8Array(PLANES)
   const count = (file: string, add: number): void => {
-    for (const codePoint of create(readFileSync(file)).characterSet)
+    for (const codePoint of openFont(file).characterSet)
       if (codePoint < PLANES) counts[codePoint] = Math.min(files.length, (counts[codePoint] ?? 0) + add)
   }
   for (const file of files) count(file, 1)

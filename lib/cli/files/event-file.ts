@@ -1,8 +1,8 @@
 import { statSync } from "node:fs"
+import { readEventFile, TOO_BIG } from "@/lib/event-file/queries/unpack"
 import { type EventFile, LARGEST_FILE_MB } from "@/lib/event-file/schema/file"
-import { readEventFile, TOO_BIG } from "@/lib/event-file/store/import"
 import { orBadInput } from "../plain-command"
-import { bytesOf } from "./tables"
+import { bytesOf } from "./bytes"
 
 /** Reads an event file. Throws InputError, and for one that is too large does so before it is in memory. */
 export function eventFileAt(file: string): EventFile {

@@ -3,7 +3,8 @@ import { readSketch } from "@/lib/venues/rules/exchange/sketch"
 import { parseHall, validateHall } from "@/lib/venues/rules/hall-check"
 import type { HallDescription, SketchRead } from "@/lib/venues/schema"
 import { InputError } from "../input-error"
-import { bytesOf, tablesOf } from "./tables"
+import { bytesOf } from "./bytes"
+import { tablesOf } from "./tables"
 
 /** Problems that make a hall unusable. Others are reported, and the hall is used. */
 const FATAL: readonly string[] = ["no_seats", "too_many_seats", "row_too_wide"]

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { InputError } from "../input-error"
-import { bytesOf } from "./tables"
+import { bytesOf } from "./bytes"
 
 /** Reads a JSON file of this shape. Throws InputError naming the invalid place. */
 export function readJson<S extends z.ZodType>(file: string, shape: S): z.output<S> {

@@ -1,8 +1,8 @@
-import { readFileSync } from "node:fs"
 import { basename } from "node:path"
 import type { Table } from "@/lib/kernel/sheet"
 import { readTables } from "@/lib/platform/xlsx"
 import { InputError } from "../input-error"
+import { bytesOf } from "./bytes"
 
 /** The sheets of a spreadsheet (.xlsx, .csv). Throws InputError when it is missing or unreadable. */
 export async function tablesOf(file: string): Promise<Table[]> {
@@ -15,13 +15,4 @@ export async function tablesOf(file: string): Promise<Table[]> {
     { file },
     { namespace: "refusals", key: code, values: values as Record<string, string | number> },
   )
-}
-
-/** The contents of a file. Throws InputError when it does not exist. */
-export function bytesOf(file: string): Buffer {
-  try {
-    return readFileSync(file)
-  } catch {
-    throw new InputError("missing", { file })
-  }
 }

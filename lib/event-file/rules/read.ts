@@ -1,10 +1,12 @@
 import { decideDays } from "@/lib/events/rules/days"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { unstorable } from "@/lib/kernel/storable"
 import { ringsIn } from "@/lib/meetings/rules/tree"
 import { circleAmong } from "@/lib/tasks/rules/dependencies"
 import { parseHall } from "@/lib/venues/rules/hall-check"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
+import { UNIQUE_KEYS } from "../schema/keys"
 import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
 
 export const rowsIn = (tables: FileTables, table: FileTable): readonly Record<string, unknown>[] => tables[table]
@@ -27,8 +29,46 @@ function strayId(tables: FileTables): string | undefined {
   return undefined
 }
 
+/** The first row whose key an earlier one has; -1 for none. Rows without a key share nothing. */
+function repeatedIn<Row>(rows: readonly Row[], keyOf: (row: Row) => readonly unknown[]): number {
+  const seen = new Set<string>()
+  return rows.findIndex((row) => {
+    const key = keyOf(row)
+    return !key.includes(null) && seen.size === seen.add(key.join("\n")).size
+  })
+}
+
+/** Where a row says again what only one may say: the same seat twice, two plans for a meeting. */
+function repeatedKey(tables: FileTables): string | undefined {
+  for (const table of FILE_TABLES)
+    for (const columns of UNIQUE_KEYS[table] ?? []) {
+      const at = repeatedIn(rowsIn(tables, table), (row) => columns.map((column) => row[column]))
+      if (at >= 0) return `${table}.${at}.${columns.at(-1)}`
+    }
+  return undefined
+}
+
+const spanOf = ({ startsAt, endsAt }: FileTables["DutyShift"][number]) => ({
+  from: Date.parse(startsAt),
+  to: Date.parse(endsAt),
+})
+
+/** The first shift without length, or that begins before the last one of its role has ended; -1 for none. */
+function overlappingShift(shifts: FileTables["DutyShift"]): number {
+  const ends = new Map<string, number>()
+  const wrong = [...shifts]
+    .sort((a, b) => spanOf(a).from - spanOf(b).from)
+    .find((shift) => {
+      const { from, to } = spanOf(shift)
+      const free = ends.get(shift.role) ?? from
+      ends.set(shift.role, to)
+      return from >= to || from < free
+    })
+  return wrong ? shifts.indexOf(wrong) : -1
+}
+
 /** Where the file says something that no page would have let anybody enter. */
-function impossible({ Event, Meeting, Task, Hall }: FileTables): string | undefined {
+function impossible({ Event, Meeting, Task, Hall, Presence, DutyShift }: FileTables): string | undefined {
   const rings = ringsIn(Meeting)
   const [inCircle] = circleAmong(Task)
   const length = ({ startsAt, endsAt }: (typeof Meeting)[number]) =>
@@ -40,6 +80,10 @@ function impossible({ Event, Meeting, Task, Hall }: FileTables): string | undefi
     ),
     "Meeting.#.parentId": Meeting.findIndex(({ id }) => rings.has(id)),
     "Task.#.afterIds": inCircle ? Task.indexOf(inCircle) : -1,
+    "Presence.#.participationId": repeatedIn(Presence, ({ endedAt, participationId, meetingId, noticeId, from, to }) =>
+      endedAt ? [null] : [participationId, meetingId ?? noticeId ?? "", Date.parse(from ?? ""), Date.parse(to ?? "")],
+    ),
+    "DutyShift.#.startsAt": overlappingShift(DutyShift),
     "Hall.#.description": Hall.findIndex(({ description }) => !parseHall(JSON.stringify(description)).ok),
   }
   return Object.entries(faults).flatMap(([place, at]) => (at < 0 ? [] : place.replace("#", String(at))))[0]
@@ -66,6 +110,8 @@ export function parseEventFile(text: string): Outcome<EventFile> {
   }
   const stray = strayId(read.data.tables)
   if (stray) return refuse({ code: "event_file_stray_id", at: `tables.${stray}` })
-  const wrong = impossible(read.data.tables)
+  // JSON has no other way to write a character that cannot be stored, and looking at every value takes long.
+  const [badCharacter] = /\\u(?:0000|d[89a-f])/i.test(text) ? unstorable(read.data.tables) : []
+  const wrong = badCharacter ?? repeatedKey(read.data.tables) ?? impossible(read.data.tables)
   return wrong ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` }) : accept(read.data)
 }

@@ -6,6 +6,8 @@ import { fileTables } from "./tables"
 export const FILE_VERSION = 1
 /** Of the JSON text, packed or not. */
 export const LARGEST_FILE_MB = 150
+/** The name of the text inside a packed file. */
+export const PACKED_NAME = "event.json"
 
 export const eventFile = z.strictObject({
   format: z.literal("huiwu-event"),

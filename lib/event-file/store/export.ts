@@ -5,6 +5,7 @@ import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
 import type { PrintMoment } from "@/lib/documents/store/report"
 import { mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -13,7 +14,7 @@ import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { withoutPersonalData } from "../rules/rewrite"
 import { signedInFile } from "../rules/signed"
-import { type EventFile, type exportEventAsk, FILE_VERSION, LARGEST_FILE_MB } from "../schema/file"
+import { type EventFile, type exportEventAsk, FILE_VERSION, LARGEST_FILE_MB, PACKED_NAME } from "../schema/file"
 import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
 
 const OWN = `"eventId" = $1`
@@ -55,8 +56,26 @@ async function readTablesOf(eventId: string): Promise<FileTables> {
   return Object.fromEntries(found.map(({ name, rows }) => [name, JSON.parse(rows)])) as FileTables
 }
 
-/** The name of the text inside a packed file. */
-export const PACKED_NAME = "event.json"
+/** The contents of an event's file. Callers check permissions. */
+export async function eventFileOf(event: EventHead, personalData: boolean, now: Date): Promise<EventFile> {
+  const eventId = event.id
+  const read = await readTablesOf(eventId)
+  const findings = read.Waiver.length + read.GateClosing.length > 0 ? (await findingStream(event, db())).findings : []
+  const [waivers, closings, office] = await Promise.all([
+    db().waiver.findMany({ where: { eventId } }),
+    db().gateClosing.findMany({ where: { meeting: { eventId } } }),
+    officeSettingsOf(),
+  ])
+  const whole = { ...read, ...signedInFile(read, findings, waivers, closings) }
+  return {
+    format: "huiwu-event",
+    version: FILE_VERSION,
+    exportedAt: now.toISOString(),
+    personalData,
+    office: pick(office, ["ownDays", "severities"]),
+    tables: personalData ? whole : withoutPersonalData(whole),
+  }
+}
 
 /** An event as one file, recorded as handed out. Null unless the actor runs the event. */
 export async function exportEvent(
@@ -68,25 +87,9 @@ export async function exportEvent(
   const access = await eventFor(actor, eventId)
   if (!access || !mayRunEvent(actor, access.membership)) return null
   const { title } = access.event
-  const read = await readTablesOf(eventId)
-  const findings =
-    read.Waiver.length + read.GateClosing.length > 0 ? (await findingStream(access.event, db())).findings : []
-  const [waivers, closings] = await Promise.all([
-    db().waiver.findMany({ where: { eventId } }),
-    db().gateClosing.findMany({ where: { meeting: { eventId } } }),
-  ])
-  const whole = { ...read, ...signedInFile(read, findings, waivers, closings) }
-  const office = pick(await officeSettingsOf(), ["ownDays", "severities"])
-  const file: EventFile = {
-    format: "huiwu-event",
-    version: FILE_VERSION,
-    exportedAt: now.toISOString(),
-    personalData,
-    office,
-    tables: personalData ? whole : withoutPersonalData(whole),
-  }
+  const file = await eventFileOf(access.event, personalData, now)
   const text = Buffer.from(JSON.stringify(file))
-  const people = personalData ? read.Participation.map(({ id }) => id) : []
+  const people = personalData ? file.tables.Participation.map(({ id }) => id) : []
   await recordHandOut(actor, {
     eventId,
     action: "event.export",

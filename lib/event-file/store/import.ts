@@ -11,32 +11,13 @@ import { openMeetings } from "@/lib/meetings/store/open"
 import type { Tx } from "@/lib/platform/db"
 import { isRefusedData } from "@/lib/platform/db-errors"
 import { newId } from "@/lib/platform/new-id"
-import { Unreadable } from "@/lib/platform/xlsx/limits"
-import { openZip } from "@/lib/platform/xlsx/zip"
-import { parseEventFile, rowsIn } from "../rules/read"
+import { readEventFile } from "../queries/unpack"
+import { rowsIn } from "../rules/read"
 import { forNextTime, withNewIds } from "../rules/rewrite"
 import { signedFromFile } from "../rules/signed"
-import { type EventFile, LARGEST_FILE_MB, type NextTime } from "../schema/file"
+import type { EventFile, NextTime } from "../schema/file"
 import { FILE_TABLES, type FileTable, type FileTables } from "../schema/tables"
-import { columnList, PACKED_NAME } from "./export"
-
-export const TOO_BIG = refuse({ code: "event_file_too_big", limitMb: LARGEST_FILE_MB })
-
-/** Reads an event file, packed or not. Refuses event_file_too_big, and as `parseEventFile`. */
-export function readEventFile(bytes: Uint8Array): Outcome<EventFile> {
-  const most = LARGEST_FILE_MB * 2 ** 20
-  if (bytes.length > most) return TOO_BIG
-  try {
-    const packed = bytes[0] === 0x50 && bytes[1] === 0x4b
-    return parseEventFile(
-      packed ? (openZip(bytes, most).read(PACKED_NAME) ?? "") : new TextDecoder("utf-8", { fatal: true }).decode(bytes),
-    )
-  } catch (error) {
-    return error instanceof Unreadable && error.refusal.code === "file_unpacks_too_big"
-      ? TOO_BIG
-      : refuse({ code: "event_file_broken" })
-  }
-}
+import { columnList } from "./export"
 
 /**
  * What the installation has already, as its id by the file's: venues and rooms of the same name, and the same persons if the

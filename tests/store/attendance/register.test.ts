@@ -23,11 +23,13 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveMarks } from "@/lib/presence/queries/leave-rules"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf } from "../publish/flow"
 import { APPROVAL, DEPUTIES, MORNING, type OpeningDay, onTheDay, openingDay, requestLeave } from "./day"
 
 freshDatabase()
+filesAgree()
 let day: OpeningDay
 beforeEach(async () => {
   day = await openingDay()

@@ -16,10 +16,12 @@ import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/publish/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { recountRoster } from "@/tests/support/duty-year"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { at } from "../publish/session"
 import { EVE, sessionOnDuty, toldByMail } from "./session"
 
 freshDatabase({ forEachTest: true })
+filesAgree()
 
 test("a swap needs the other's consent, follows a moved shift, and happens once", async () => {
   const { event, eventId, organiser, byLink, first, people } = await sessionOnDuty()

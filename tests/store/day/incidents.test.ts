@@ -19,11 +19,13 @@ import { draftRunSheet, editRunSheet } from "@/lib/run-sheet/store/edit"
 import { pressSteps } from "@/lib/run-sheet/store/press"
 import { accepted, codeOf } from "@/tests/store/publish/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { makeUser } from "@/tests/support/users"
 import { at } from "../publish/session"
 import { EVE, sessionOnDuty, toldByMail } from "./session"
 
 freshDatabase({ forEachTest: true })
+filesAgree()
 
 const when = { now: at("2027-01-13", "09:00"), locale: "zh-CN" } as const
 const LATER = at("2027-01-13", "10:00")

@@ -11,11 +11,13 @@ import { draftRunSheet, editRunSheet } from "@/lib/run-sheet/store/edit"
 import { pressSteps } from "@/lib/run-sheet/store/press"
 import { accepted, codeOf } from "@/tests/store/publish/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { publishUnchecked } from "@/tests/support/large-event"
 import { at } from "../publish/session"
 import { EVE, staffedSession, toldByMail } from "./session"
 
 freshDatabase({ forEachTest: true })
+filesAgree()
 
 async function withSheet() {
   const session = await staffedSession()

@@ -11,11 +11,13 @@ import { approveRelease } from "@/lib/publishing/store/release"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
 import { applyMoves } from "@/lib/seating/store/move"
 import { checkRelease, submitRelease } from "@/lib/seating/store/release"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 
 let session: SmallSession
 let count = 0

@@ -4,7 +4,9 @@ import { findingStream } from "@/lib/checks/queries/stream"
 import { closeGate } from "@/lib/checks/store/gates"
 import { unwaiveFinding, waiveFinding } from "@/lib/checks/store/waive"
 import { OPERATOR } from "@/lib/cli/account"
+import { parseEventFile } from "@/lib/event-file/rules/read"
 import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
+import { UNIQUE_KEYS } from "@/lib/event-file/schema/keys"
 import type { FileTable } from "@/lib/event-file/schema/tables"
 import { FILE_TABLES, fileColumns } from "@/lib/event-file/schema/tables"
 import { exportEvent } from "@/lib/event-file/store/export"
@@ -15,11 +17,13 @@ import { waiveAsk } from "@/lib/occupancy/schema/waiver"
 import { db } from "@/lib/platform/db"
 import { applyTemplate } from "@/lib/tasks/store/templates"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { sampleAboutToBePublished } from "@/tests/support/sample-event"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf } from "../publish/flow"
 
 freshDatabase()
+filesAgree()
 const NOW = new Date("2027-01-04T01:00:00Z")
 let organiser: UserActor
 let eventId: string
@@ -63,6 +67,32 @@ test.each([
   const before = await counts()
   expect(codeOf(await upload(make()))).toBe(code)
   expect(await counts()).toEqual(before)
+})
+
+test.each([
+  ["a character that no text can hold", setFirst("Task", { title: "a\u0000b" }), "Task.0.title"],
+  ["half a character", setFirst("Person", { name: "王\ud840" }), "Person.0.name"],
+  [
+    "the same seat twice",
+    () =>
+      edited(({ tables }) => tables.SeatAssignment.splice(1, 0, { ...tables.SeatAssignment[0], id: "twice" } as never)),
+    "SeatAssignment.1.participationId",
+  ],
+])("what the database would refuse is found without one, with its place: %s", (_, make, at) => {
+  expect(parseEventFile(make())).toEqual({ ok: false, refusal: { code: "event_file_wrong", at: `tables.${at}` } })
+})
+
+test("a file is held to the unique keys of the database", async () => {
+  const keys = await db().$queryRaw<{ table: FileTable; columns: string[] }[]>`
+    SELECT c.relname::text AS "table", ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY(i.indkey)) AS columns
+    FROM pg_index i JOIN pg_class c ON c.oid = i.indrelid WHERE i.indisunique AND i.indexprs IS NULL AND c.relname = ANY(${FILE_TABLES})`
+  const line = (table: string, columns: readonly string[]) => `${table} ${[...columns].sort()}`
+  // Importing makes these two anew.
+  const remade = ["PersonalLink tokenHash", "Waiver eventId,findingKey"]
+  const declared = Object.entries(UNIQUE_KEYS).flatMap(([table, all]) => all.map((columns) => line(table, columns)))
+  expect([...declared, ...remade].sort()).toEqual(
+    keys.flatMap(({ table, columns }) => (String(columns) === "id" ? [] : line(table, columns))).sort(),
+  )
 })
 
 test("next year's event keeps weekdays, people and tasks, and nothing that has happened", async () => {

@@ -10,11 +10,13 @@ import { db } from "@/lib/platform/db"
 import { checkVersion } from "@/lib/publishing/store/check"
 import { checkAfterwards } from "@/lib/publishing/store/check-after"
 import { confirmUrgent } from "@/lib/publishing/store/publish"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW } from "../publish/flow"
 import { type LateDesk, lateDesk, later } from "./desk"
 
 freshDatabase()
+filesAgree()
 
 let late: LateDesk
 let session: LateDesk["session"]

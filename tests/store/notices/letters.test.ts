@@ -9,12 +9,14 @@ import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/letters/s
 import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/publish/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { textOf } from "@/tests/support/pdf-text"
 import { NOW, published } from "../publish/flow"
 import { at, type SmallSession, smallSession } from "../publish/session"
 import { letterAsShown } from "./signed-letter"
 
 freshDatabase({ forEachTest: true })
+filesAgree()
 let session: SmallSession
 beforeEach(async () => {
   session = await smallSession()

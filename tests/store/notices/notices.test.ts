@@ -12,11 +12,13 @@ import { retryMail } from "@/lib/notices/store/retry-mail"
 import { sendNotice } from "@/lib/notices/store/send"
 import { db } from "@/lib/platform/db"
 import type { AnswerFields } from "@/lib/presence/schema"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 
 let session: SmallSession
 let count = 0

@@ -13,11 +13,13 @@ import { askedIn, ownRequests } from "@/lib/presence/queries/asked"
 import { type AnswerFields, answerFields, leaveFields } from "@/lib/presence/schema"
 import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
 import { seatingSituations } from "@/lib/seating/queries/situation"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 
 let session: SmallSession
 let count = 0

@@ -10,11 +10,13 @@ import { drainOutbox } from "@/lib/notices/store/drain"
 import { db } from "@/lib/platform/db"
 import { readTables } from "@/lib/platform/xlsx"
 import { answerFields } from "@/lib/presence/schema"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 
 let session: SmallSession
 let count = 0

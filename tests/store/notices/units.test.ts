@@ -22,11 +22,13 @@ import { printReceipt, replyToNotice, settleReply, takeReplies } from "@/lib/uni
 import { notify, switchOn } from "@/tests/store/channels/sending"
 import { accepted, codeOf } from "@/tests/store/publish/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { minute } from "../channels/sending"
 import { published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase({ forEachTest: true })
+filesAgree()
 let session: SmallSession
 let eventId: string
 const now = minute(0)

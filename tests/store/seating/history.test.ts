@@ -11,9 +11,11 @@ import { keepHistory } from "@/lib/seating/store/history"
 import { confirmHistory } from "@/lib/seating/store/history-import"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { code, type Session, session, user } from "./session"
 
 freshDatabase()
+filesAgree()
 
 let at: Session
 let planId: string

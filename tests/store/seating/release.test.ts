@@ -8,11 +8,13 @@ import { approveRelease } from "@/lib/publishing/store/release"
 import { rostrumAlarm } from "@/lib/seating/queries/release"
 import { applyMoves } from "@/lib/seating/store/move"
 import { checkRelease, returnRelease, submitRelease, withdrawRelease } from "@/lib/seating/store/release"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
 import { type SmallSession, smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 
 let session: SmallSession
 let count = 0

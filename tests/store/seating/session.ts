@@ -26,12 +26,12 @@ export async function session(): Promise<Session> {
     })
     groups.set(groupName, made.id)
   }
-  await db().person.createMany({ data: roster.map(({ id, name, unit }) => ({ id, name, unit })) })
+  await db().person.createMany({ data: roster.map(({ id, name, unit }) => ({ id: `of-${id}`, name, unit })) })
   await db().participation.createMany({
     data: roster.map((one) => ({
       id: one.id,
       eventId,
-      personId: one.id,
+      personId: `of-${one.id}`,
       category: one.category,
       groupId: groups.get(one.groupName) ?? null,
       duty: one.duty,

@@ -12,9 +12,11 @@ import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { reopenSeats } from "@/lib/seating/store/reopen"
 import { shareHall, unshareHall } from "@/lib/seating/store/share"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { code, type Session, session, user } from "./session"
 
 freshDatabase()
+filesAgree()
 
 let own: Session
 let base: string

@@ -14,9 +14,11 @@ import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
 import { setTables } from "@/lib/seating/store/tables"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { code, type Session, session, user } from "./session"
 
 freshDatabase()
+filesAgree()
 
 let own: Session
 let planId = ""

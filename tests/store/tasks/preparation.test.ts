@@ -18,10 +18,12 @@ import { finishTask } from "@/lib/tasks/store/work"
 import { wordingAsk } from "@/lib/wordings/schema"
 import { saveWording } from "@/lib/wordings/store"
 import { freshDatabase } from "@/tests/support/database"
+import { filesAgree } from "@/tests/support/file-agrees"
 import { accepted, codeOf } from "../publish/flow"
 import { smallSession } from "../publish/session"
 
 freshDatabase()
+filesAgree()
 const MORNING = new Date("2027-01-04T01:00:00Z")
 
 /** A small event with three of the staff, and the forum's tasks given to the first of them. */
