@@ -38,7 +38,9 @@ const TO_BUILD = [
 
 /** Files of packages that nothing running reads. Paths from the product's root, with slashes. */
 const UNREAD = [
-  /\.(?:map|d\.[cm]?ts|md|markdown)$/i,
+  /\.(?:map|d\.[cm]?ts)$/i,
+  // The recipes in deploy/ are for people.
+  /^(?!deploy\/).*\.(?:md|markdown)$/i,
   /^\.next\/(?:cache|dev|trace|types|diagnostics|server\/.*\.nft\.json)/,
   /^node_modules\/next\/dist\/(?:esm|docs|bundle-analyzer|next-devtools|build\/webpack)\//,
   /^node_modules\/next\/dist\/compiled\/(?:next-devtools|react-dom-experimental|react-server-dom-[a-z]+-experimental)\//,
