@@ -9,8 +9,8 @@ import { guessSheets } from "@/lib/people/rules/import/sheets"
 import { readTables } from "@/lib/platform/xlsx"
 import { readSketch } from "@/lib/venues/rules/exchange/sketch"
 import { readRoomsFile } from "@/lib/venues/rules/import/read"
-import { calendar, entry } from "../support/calendar"
 import { randomOf } from "../support/random"
+import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 
 export type Tried = {
   readonly crashes: readonly string[]
@@ -41,18 +41,7 @@ const files: { name: string; bytes: Uint8Array }[] = folders.flatMap((folder) =>
     .filter((name) => /\.(?:xlsx|csv)$/.test(name))
     .map((name) => ({ name, bytes: new Uint8Array(readFileSync(path.join(folder, name))) })),
 )
-files.push({
-  name: "calendar.ics",
-  bytes: calendar(
-    ...entry(
-      "UID:a",
-      "SUMMARY:例会",
-      "DTSTART;TZID=Asia/Shanghai:20270112T090000",
-      "DURATION:PT1H",
-      "RRULE:FREQ=DAILY;COUNT=9",
-    ),
-  ),
-})
+files.push(...OTHER_FILES)
 
 /** What people and programs leave in cells. */
 const ODD: readonly Cell[] = [
@@ -96,18 +85,40 @@ function damagedTables(tables: readonly Table[]): Table[] {
   })
 }
 
+const ODD_VALUES: readonly unknown[] = [...ODD, [], {}, [[]], [null], 0, 0.5, 100_000, "0000-00-00", "9999-12-31"]
+
+/** The same JSON with a few values odd, missing or doubled. */
+function damagedJson(bytes: Uint8Array): Uint8Array {
+  const text = Buffer.from(bytes).toString()
+  let count = 0
+  JSON.parse(text, () => count++)
+  const chosen = new Set(Array.from({ length: 1 + random(3) }, () => random(count)))
+  let at = 0
+  const damaged = JSON.parse(text, (_, value: unknown) => {
+    if (!chosen.has(at++)) return value
+    return Array.isArray(value) && random(2) === 0 ? [...value, ...value] : ODD_VALUES[random(ODD_VALUES.length + 2)]
+  })
+  return Buffer.from(JSON.stringify(damaged) ?? "")
+}
+
 function importAll(tables: readonly Table[]): void {
   parseSheets(tables, guessSheets(tables))
   readScheduleTables(tables, scheduleSheets(tables, null), { ...context, roster: { participants: [], groups: [] } })
   readRoomsFile(tables)
   readSketch(tables, "厅")
+  importOthers(tables)
 }
 
 const sound = new Map<string, readonly Table[]>()
 for (const file of files) {
+  const reader = TEXT_READERS[file.name]
+  if (reader && !(await reader(file.bytes))) throw new Error(`${file.name} is refused before it is damaged`)
   const read = await readTables(file)
   if (read.ok) sound.set(file.name, read.value)
 }
+
+const unread = Object.keys(importOthers([])).filter((name) => !importOthers(sound.get(name) ?? [])[name])
+if (unread.length > 0) throw new Error(`${unread} are refused before they are damaged`)
 
 const crashes: string[] = []
 let slowest = { ms: 0, name: "" }
@@ -122,7 +133,12 @@ for (let turn = 0; turn < Number(process.argv[2]); turn++) {
   try {
     const tables = sound.get(file.name)
     const bytes = damagedBytes(file.bytes)
-    if (tables && turn % 2 === 0) importAll(damagedTables(tables))
+    const reader = TEXT_READERS[file.name]
+    // Every file is damaged by its bytes in one round, and by its contents in the next.
+    const byContents = Math.floor(turn / files.length) % 2 === 0
+    if (reader)
+      refused += (await reader(byContents && file.name.endsWith(".json") ? damagedJson(file.bytes) : bytes)) ? 0 : 1
+    else if (tables && byContents) importAll(damagedTables(tables))
     else if (programmeFormat(bytes))
       readProgramme(bytes, { zone: ZONE, window: { from: FROM, to: FROM + 7200 }, isRoom: () => false })
     else {
