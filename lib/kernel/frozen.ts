@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { UNTIL_FIRST_FAULT } from "./first-fault"
 import { accept, type Outcome, refuse } from "./outcome"
 
 /**
@@ -62,7 +63,7 @@ function versionOf<T>(
     const written = writtenVersion(stored, versionKey)
     if (written > version) return refuse({ code: "record_newer", version: written })
     if (written < version) return readOlder(stored)
-    const parsed = schema.safeParse(stored)
+    const parsed = schema.safeParse(stored, UNTIL_FIRST_FAULT)
     if (parsed.success) return accept(parsed.data)
     return refuse({ code: "record_damaged", at: parsed.error.issues[0]?.path.join(".") ?? "" })
   }

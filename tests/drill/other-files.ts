@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs"
 import { readAttendance } from "@/lib/absences/rules/read-records"
 import { PACKED_NAME } from "@/lib/event-file/store/export"
-import { readEventFile } from "@/lib/event-file/store/import"
+import { readEventFile } from "@/lib/event-file/queries/unpack"
 import { foundSheets } from "@/lib/kernel/import-sheets"
 import type { Table } from "@/lib/kernel/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"

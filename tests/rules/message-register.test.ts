@@ -119,7 +119,7 @@ describe("Chinese, as an office writes it", () => {
 
   it("has no English words but names and the options of commands", () => {
     const foreign = chinese.flatMap(({ key, text }) =>
-      (text.replace(/--[a-z-]+/g, "").match(/[A-Za-z]{2,}/g) ?? [])
+      (text.replace(/--[a-z-]+|huiwu event import/g, "").match(/[A-Za-z]{2,}/g) ?? [])
         .filter((word) => !NAMES.has(word))
         .map((word) => `${key}: ${word}`),
     )

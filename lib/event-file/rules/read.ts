@@ -1,5 +1,6 @@
 import { decideDays } from "@/lib/events/rules/days"
 import { DAY } from "@/lib/kernel/day-minutes"
+import { UNTIL_FIRST_FAULT } from "@/lib/kernel/first-fault"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { unstorable } from "@/lib/kernel/storable"
 import { ringsIn } from "@/lib/meetings/rules/tree"
@@ -100,7 +101,7 @@ export function parseEventFile(text: string): Outcome<EventFile> {
   if (value?.format !== "huiwu-event") return refuse({ code: "event_file_broken" })
   if (typeof value.version === "number" && value.version > FILE_VERSION)
     return refuse({ code: "event_file_newer", version: value.version })
-  const read = eventFile.safeParse(value)
+  const read = eventFile.safeParse(value, UNTIL_FIRST_FAULT)
   if (!read.success) {
     const [issue] = read.error.issues
     return refuse({

@@ -20,10 +20,18 @@ export const of = (table: string) => id.meta({ refers: table })
 export const perhaps = (table: string) => id.nullable().default(null).meta({ refers: table })
 /** A value that is kept as it is, if the program can read it. */
 export const shaped = (schema: z.ZodType) =>
-  z.unknown().refine((value) => value !== undefined && schema.safeParse(value).success)
+  z.unknown().refine((value) => value !== undefined && z.validate(schema, value))
 export const frozen = (format: Pick<FrozenFormat<unknown>, "read">) =>
   z.unknown().refine((value) => format.read(value).ok)
-export const rows = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.strictObject(shape)).default([])
+/** A row with any fault ends the reading (lib/kernel/first-fault.ts). */
+const endAtFault = (_: unknown, context: z.RefinementCtx): void => {
+  if (context.issues.length > 0) context.addIssue({ code: "custom", continue: false })
+}
+export function rows<Shape extends z.ZodRawShape>(shape: Shape) {
+  const row = z.strictObject(shape)
+  // Not row.superRefine, with which the published schema names every column apart from its table.
+  return z.array(row.clone({ ...row.def, checks: [z.superRefine(endAtFault)] })).default([])
+}
 
 export const inEvent = { id, eventId: of("Event") }
 export const author = { authorId: text, authorName: text }

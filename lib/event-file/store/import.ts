@@ -165,6 +165,6 @@ export async function uploadEvent(
   now: Date,
 ): Promise<Outcome<ImportedEvent>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
-  const file = readEventFile(bytes)
+  const file = readEventFile(bytes, "page")
   return file.ok ? importEvent(actor, file.value, next, now) : file
 }

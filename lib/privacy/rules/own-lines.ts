@@ -11,7 +11,8 @@ export function paperWithout(stored: unknown, who: Erased): unknown {
   if (!paper.ok) return stored
   const tables = paper.value.tables.map((table) => {
     const columnOf = (header: string): number => table.columns.findIndex((column) => column.header === header)
-    const [name, post] = [columnOf("姓名"), columnOf("单位及职务")]
+    const name = columnOf("姓名")
+    const post = columnOf("单位及职务")
     const isOwn = (row: readonly string[], at: number): boolean =>
       table.people
         ? who.ids.has(table.people[at] ?? "")

@@ -9,12 +9,13 @@ import { type EventFile, nextTime } from "@/lib/event-file/schema/file"
 import { UNIQUE_KEYS } from "@/lib/event-file/schema/keys"
 import type { FileTable } from "@/lib/event-file/schema/tables"
 import { FILE_TABLES, fileColumns } from "@/lib/event-file/schema/tables"
-import { exportEvent } from "@/lib/event-file/store/export"
+import { exportEvent, PACKED_NAME } from "@/lib/event-file/store/export"
 import { uploadEvent } from "@/lib/event-file/store/import"
 import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { waiveAsk } from "@/lib/occupancy/schema/waiver"
 import { db } from "@/lib/platform/db"
+import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { applyTemplate } from "@/lib/tasks/store/templates"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
@@ -41,6 +42,8 @@ function edited(edit: (file: EventFile) => unknown): string {
 const setFirst = (table: FileTable, fields: object) => () =>
   edited(({ tables }) => Object.assign(tables[table][0] ?? {}, fields))
 
+const zipped = (json: string) => Buffer.from(writeZip([{ name: PACKED_NAME, text: Buffer.from(json) }]))
+
 beforeAll(async () => {
   const sample = await sampleAboutToBePublished()
   organiser = sample.organiser
@@ -53,6 +56,7 @@ test.each([
   ["of a later version", () => edited((file) => Object.assign(file, { version: 2 })), "event_file_newer"],
   ["cut off", () => text.slice(0, -100), "event_file_broken"],
   ["of 200 MB", () => Buffer.alloc(200 * 2 ** 20), "event_file_too_big"],
+  ["that is small and unpacks to 21 MB", () => zipped(text.padEnd(21 * 2 ** 20)), "event_file_needs_command"],
   ["with a misspelt field", setFirst("Meeting", { titel: "会议" }), "event_file_wrong"],
   ["with words for a time", setFirst("Meeting", { startsAt: "明天" }), "event_file_wrong"],
   ["with an unknown zone", setFirst("Event", { zone: "Mars" }), "event_file_wrong"],

@@ -26,7 +26,7 @@ export function ImportEvent() {
         fixed={{}}
         onDone={setMade}
       >
-        <TextField name="file" type="file" accept=".zip,.json" label={t("title")} required />
+        <TextField name="file" type="file" accept=".zip,.json" label={t("title")} hint={t("largeHint")} required />
         <TextField name="startsOn" type="date" label={t("startsOn")} hint={t("startsOnHint")} />
         <TextField name="title" label={t("newTitle")} maxLength={120} />
       </FormDialog>
