@@ -1,8 +1,8 @@
 // Sound files of the kinds that have none among the fixtures of sheets, and what reads them.
 import { readFileSync } from "node:fs"
 import { readAttendance } from "@/lib/absences/rules/read-records"
-import { PACKED_NAME } from "@/lib/event-file/store/export"
 import { readEventFile } from "@/lib/event-file/queries/unpack"
+import { PACKED_NAME } from "@/lib/event-file/schema/file"
 import { foundSheets } from "@/lib/kernel/import-sheets"
 import type { Table } from "@/lib/kernel/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"

@@ -31,7 +31,7 @@ test("after any edits, what is read again gives the findings of a full run", asy
   const random = randomOf(1)
   const any = <T>(choices: readonly T[]): T => choices[random(choices.length)] as T
   const byId = { where: { eventId }, orderBy: { id: "asc" } } as const
-  const anyTask = async () => any(await db().task.findMany(byId)).id
+  const anyTask = async () => any(await db().task.findMany(byId))?.id ?? "none"
   const anyMeeting = async () =>
     any(await db().meeting.findMany({ ...byId, where: { eventId, startsAt: { not: null } } }))
   const head = async () => ((await eventFor(organiser, eventId)) as EventAccess).event
