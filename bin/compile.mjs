@@ -8,7 +8,7 @@ import { COMPILED, MANIFEST, root, stampOf } from "./load.mjs"
 const ENTRIES = ["lib/cli/main", "lib/cli/arrange/worker", "lib/platform/aside/tasks", "lib/platform/asker"]
 
 /** Packages of many small modules, which Node would read one by one. All others are loaded from node_modules. */
-const INLINED = /^(?:zod|date-fns|@date-fns\/|next-intl|use-intl|intl-messageformat|icu-minify|@formatjs\/)/
+const INLINED = /^(?:zod|date-fns|@date-fns\/|next-intl|use-intl|intl-messageformat|icu-minify|pinyin-pro|@formatjs\/)/
 
 /** The modules that are named in a call of `runAside`. */
 function modulesRunAside() {

@@ -2,22 +2,23 @@ import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { createTranslator, type Namespace, type Translator } from "next-intl"
 import { type Locale, localeOf } from "@/lib/kernel/locale"
+import { oncePer } from "@/lib/kernel/recent"
 import { productRoot } from "./root"
 
 export type Words = { [key: string]: string | Words }
 
-const loaded = new Map<Locale, Words>()
+const loaded = new Map<string, Words>()
 
-/** All messages of a language, one namespace per file of messages/<locale>/. */
+/** All messages of a language, one namespace per file of messages/<locale>/. The developer server reads them anew each time. */
 export function messagesOf(locale: Locale): Words {
-  const known = loaded.get(locale)
-  if (known && process.env.NODE_ENV === "production") return known
-  const folder = join(productRoot(), "messages", locale)
+  const folder = `${productRoot()}/messages/${locale}`
+  const known = loaded.get(folder)
+  if (known && process.env.NODE_ENV !== "development") return known
   const files = readdirSync(folder).filter((file) => file.endsWith(".json"))
   const messages = Object.fromEntries(
     files.map((file) => [file.slice(0, -5), JSON.parse(readFileSync(join(folder, file), "utf8")) as Words]),
   )
-  loaded.set(locale, messages)
+  loaded.set(folder, messages)
   return messages
 }
 
@@ -44,20 +45,20 @@ function withShortCut<T extends CallableFunction>(translator: T, words: Words | 
   })
 }
 
-const translators = new Map<string, unknown>()
+const translatorsOf = oncePer((_messages: Words) => new Map<string, unknown>())
 
 /**
  * The translator of one namespace, for mails, calendars, spreadsheets, the command line and pages that must be fast.
- * Cached in production, because a translator parses each message only once.
+ * Cached, because a translator parses each message only once.
  */
 export function wordsFor<N extends Namespace>(locale: Locale, namespace: N): Translator<N> {
   const language = localeOf(locale)
-  const name = `${language}/${namespace}`
-  const known = translators.get(name)
-  if (known && process.env.NODE_ENV === "production") return known as Translator<N>
   const messages = messagesOf(language)
+  const translators = translatorsOf(messages)
+  const known = translators.get(namespace)
+  if (known) return known as Translator<N>
   const made = withShortCut(createTranslator({ locale: language, messages, namespace }), messages[namespace])
-  translators.set(name, made)
+  translators.set(namespace, made)
   return made
 }
 

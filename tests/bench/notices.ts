@@ -110,7 +110,6 @@ async function visits(address: string): Promise<BenchLine[]> {
 }
 
 export async function bench(): Promise<BenchLine[]> {
-  Object.assign(process.env, { NODE_ENV: "production" })
   const { data, cookie, made } = await prepared(async (actor) => {
     const event = await largeEvent(actor)
     const { eventId } = event

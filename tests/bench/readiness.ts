@@ -8,6 +8,8 @@ import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import { leadGroundOf } from "@/lib/events/queries/deadlines"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
+import { moveMeetingAsk } from "@/lib/meetings/schema"
+import { moveMeeting } from "@/lib/meetings/store/move"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { readTaskLine } from "@/lib/tasks/rules/line"
@@ -57,6 +59,15 @@ async function inStore(actor: UserActor) {
   const edited = await middleOf(9, check, async (run) =>
     accepted(await assignOwner(actor, { eventId, taskIds: [tasks[run]?.id ?? ""], ownerId: null })),
   )
+  const moved = await middleOf(
+    7,
+    async () => findingStream(((await eventFor(actor, eventId)) as EventAccess).event),
+    async (run) => {
+      const { id: meetingId, revision, roomId, startsAt, endsAt } = meetings[10 + run] as (typeof meetings)[number]
+      const [from, to] = [startsAt, endsAt].map((at) => Number(at) / 60_000 + 5)
+      accepted(await moveMeeting(actor, moveMeetingAsk.parse({ eventId, meetingId, revision, roomId, from, to })))
+    },
+  )
   const ground = {
     now: NOW,
     zone: event.zone,
@@ -75,7 +86,8 @@ async function inStore(actor: UserActor) {
   const lines = [
     line("Event file written and imported", performance.now() - from, 3000, `${Math.round(bytes.length / 1000)} kB`),
     line("All checks, read from the database", cold, 300, "3,000 people, 120 meetings, 1,500 tasks"),
-    line("… after a task was edited", edited, 30, "an edit of the plan takes a full run"),
+    line("… after a task was edited", edited, 30),
+    line("… after a meeting was moved", moved, 30),
     line("A task read from a line", parsed, 5),
   ]
   return { eventId, bytes, lines }

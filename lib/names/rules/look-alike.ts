@@ -1,5 +1,6 @@
 import { pinyin } from "pinyin-pro"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { Recent } from "@/lib/kernel/recent"
 
 /** Characters of names that are taken for each other by their shape, or are two forms of one. */
 const SHAPES =
@@ -7,11 +8,13 @@ const SHAPES =
     " ",
   )
 
+/** A list repeats its characters many times, and looking up a sound is slow. */
+const likenesses = new Recent<readonly string[]>(4000)
+
 /** What a character shares with those it is taken for: its sound, and its shape. */
-const likenessesOf = (sign: string): string[] => [
-  pinyin(sign, { toneType: "none" }),
-  ...SHAPES.filter((group) => group.includes(sign)),
-]
+const likenessesOf = (sign: string): readonly string[] =>
+  likenesses.get(sign) ??
+  likenesses.set(sign, [pinyin(sign, { toneType: "none" }), ...SHAPES.filter((group) => group.includes(sign))])
 
 /** Whether one character is easily written for the other: they sound the same (涌, 勇) or look alike (handbook §5.3). */
 export const looksAlike = (a: string, b: string): boolean => {
