@@ -68,13 +68,15 @@ export function ReceiptList({ base, view, list, groups, eventId, reveal, mayEnte
                   {reveal ? (
                     <td className="whitespace-nowrap">
                       {isMasked(row.phone) ? (
-                        <PhoneToCall
-                          reveal={reveal}
-                          eventId={eventId}
-                          id={row.participationId}
-                          name={row.name}
-                          masked={row.phone}
-                        />
+                        <span className="-mx-2.5">
+                          <PhoneToCall
+                            reveal={reveal}
+                            eventId={eventId}
+                            id={row.participationId}
+                            name={row.name}
+                            masked={row.phone}
+                          />
+                        </span>
                       ) : row.phone === "" ? (
                         "—"
                       ) : (

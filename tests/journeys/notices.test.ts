@@ -39,5 +39,5 @@ test("the notices of 368 people are short, say who was reached, and hand out lin
   const phone = await signedIn("zuzhi", path, { viewport: PHONE, locale: "en" })
   expect(await heightOf(phone)).toBeLessThan(3600)
   await phone.getByRole("button", { name: /\*{4}/ }).first().scrollIntoViewIfNeeded()
-  await lookAt(phone, "receipt-phones-en")
+  await lookAt(phone, "receipt-phones-narrow")
 }, 300_000)
