@@ -90,16 +90,44 @@ test("a wrong banner is mended from the board, and a gate is signed with a reaso
   expect(await readPaper(page, "印制检查表", "readiness")).toContain("桌牌今晚印制")
 })
 
-test("a cell turns green when its check list is done, with the photograph that it asks for", async () => {
+test("the same slip in nine agendas is one card that opens them all, each with its meeting and its mend", async () => {
+  const eventId = await sample.eventId()
+  await rows(
+    `insert into "AgendaItem" (id, "meetingId", position, title) select gen_random_uuid(), id, 99, '1月13日（星期五）的安排'
+    from "Meeting" where "eventId" = $1 and kind = 'DELEGATION' and "startsAt" = '2027-01-12T07:00Z'`,
+    [eventId],
+  )
+  await rows(`update "Event" set "draftRevision" = "draftRevision" + 1 where id = $1`, [eventId])
+  const page = await signedIn("zuzhi")
+  const cards = page.locator("#details").getByRole("listitem").filter({ hasText: "星期五" })
+  await page.goto(`/events/${eventId}/readiness`)
+  await page.getByRole("link", { name: /^主持词 未就绪 9/ }).click()
+  await cards.getByRole("link", { name: "同类另有 8 项" }).waitFor()
+  expect(await cards.count()).toBe(1)
+  await lookInBoth(page, "readiness-cause")
+  expect(await readPaper(page, "印制检查表", "readiness-cause")).toContain("（同类另有8项）")
+  await cards.getByRole("link", { name: "同类另有 8 项" }).click()
+  await expect.poll(() => cards.count(), { timeout: 30_000 }).toBe(9)
+  await cards.getByRole("button", { name: "采用更正" }).first().click()
+  await expect.poll(() => cards.count(), { timeout: 30_000 }).toBe(8)
+  await lookAt(page, "readiness-alike")
+  expect(await rows(`select from "AgendaItem" where title = '1月13日（星期三）的安排'`)).toHaveLength(1)
+  await cards.getByRole("link", { name: "打开" }).first().click()
+  await page.getByRole("dialog").getByText("1月13日（星期五）的安排").waitFor()
+})
+
+test("a meeting's row turns green when its check list is done, with the photograph that it asks for", async () => {
   const eventId = await sample.eventId()
   const meetingId =
     (
-      await rows<{ id: string }>(`select id from "Meeting" where "eventId" = $1 and title = '议案审查委员会会议'`, [
+      await rows<{ id: string }>(`select id from "Meeting" where "eventId" = $1 and title = '主席团第二次会议'`, [
         eventId,
       ])
     )[0]?.id ?? ""
   const page = await signedIn("zuzhi")
   await page.goto(`/events/${eventId}/tasks`)
+  await pressButton(page, "新建任务")
+  await sendDialog(page, { title: "做好会议记录", meetingId, ownerId: await staffId("贾蓉"), area: "people" })
   await pressButton(page, "新建任务")
   await sendDialog(page, {
     title: "查看安全出口",
@@ -128,7 +156,27 @@ test("a cell turns green when its check list is done, with the photograph that i
   const address = `/api/events/${eventId}/files/${kept?.id}`
   expect((await (await page.request.get(address)).body()).equals(picture)).toBe(true)
   expect((await (await signedIn("mengang")).request.get(address)).status()).toBe(404)
-})
+
+  // Its own tasks, and those that they wait for.
+  const open = () =>
+    rows<Record<"row" | "area" | "title" | "proof", string>>(
+      `select coalesce("meetingId", 'event') as row, area, title, proof from "Task" where status <> 'DONE'
+      and ("meetingId" = $1 or id in (select unnest("afterIds") from "Task" where "meetingId" = $1))`,
+      [meetingId],
+    )
+  for (const task of await open()) {
+    const { row, area, title, proof } = task
+    await page.goto(`/events/${eventId}/readiness?row=${row}&area=${area}`)
+    await pressButton(page, `${proof === "tick" ? "确认" : "办结"} · ${title}`)
+    if (proof === "photo") await attach(picture)
+    if (proof !== "tick") await sendDialog(page, { result: "12" })
+    await expect.poll(open, { timeout: 30_000 }).not.toContainEqual(task)
+  }
+  await page.reload()
+  const lights = await page.getByRole("row", { name: "主席团第二次会议" }).locator(".sr-only").allTextContents()
+  expect(lights.filter((light) => !/通过|无任务或数据/.test(light))).toEqual([])
+  expect(lights).toHaveLength(WORK_AREAS.length)
+}, 300_000)
 
 /** Runs a command away from the journey's database, expects its exit code, and gives what it printed. */
 async function huiwu(code: number, ...words: string[]): Promise<string> {

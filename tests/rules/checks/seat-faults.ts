@@ -126,10 +126,10 @@ export const SEAT_FAULTS: Record<string, Fault> = {
     // The head lets the next three pass, so that the others keep their order.
     const left = 3 * (n % 4)
     const headId = sitterAt(plan, `0/0/${left}`)
-    return [`0/0/${left + 1}`, `0/0/${left + 2}`, `0/1/${left}`].reduce(
-      (moved, seatId) => ({ ...moved, ...exchanged(moved, seatOf(moved, headId), seatId) }),
-      plan,
-    )
+    const moved = { ...plan }
+    for (const seatId of [`0/0/${left + 1}`, `0/0/${left + 2}`, `0/1/${left}`])
+      moved.seats = exchanged(moved, seatOf(moved, headId), seatId).seats
+    return moved
   }),
   stroke_order: inPlan((plan, n) => exchanged(plan, inBlock(1, n), inBlock(3 + (n % 3), n))),
   rotation_not_applied: inPlan((plan, n) => {
