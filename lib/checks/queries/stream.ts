@@ -46,6 +46,7 @@ const CHANGED_BY = new Map<string, keyof EventSnapshot | null>([
   ["contingency", "trouble"],
   ["finding", null],
   ["gate", null],
+  ["file", null],
 ])
 
 /** Reads and checks only the parts of these nouns again, when nothing else was written after the audit entry `since`. Otherwise null. */

@@ -1,3 +1,4 @@
+import type { Occupancy } from "@/lib/generated/prisma/client"
 import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
@@ -8,6 +9,8 @@ import { presenceOf } from "@/lib/presence/queries/presence"
 import type { RoomDto } from "@/lib/venues/schema"
 import { peopleAt } from "../rules/prepare"
 import type { OutsideHold } from "../schema"
+
+type HoldRow = Omit<Occupancy, "id" | "eventId" | "role" | "exclusive" | "note" | `created${string}`>
 
 type Asked = {
   eventId: string
@@ -21,18 +24,13 @@ type Asked = {
  * withheld. A booking that waits for approval holds its room firmly, but its people only tentatively.
  */
 async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Asked): Promise<OutsideHold[]> {
-  const rows = await tx.occupancy.findMany({
-    where: {
-      from: { lt: fromMinutes(within.to) },
-      to: { gt: fromMinutes(within.from) },
-      NOT: { eventId, cause: "MEETING" },
-      OR: [
-        { subjectKind: "ROOM", subjectId: { in: rooms.map((room) => room.id) } },
-        { subjectKind: "PERSON", subjectId: { in: participants.map((person) => person.personId) } },
-      ],
-    },
-    orderBy: { from: "asc" },
-  })
+  // As two arrays: the client takes longer to prepare a list of thousands of ids than the database takes to answer.
+  const rows = await tx.$queryRaw<HoldRow[]>`
+    SELECT "subjectKind", "subjectId", "from", "to", cause, "causeId", title, confidential, tentative, "venueId" FROM "Occupancy"
+    WHERE "from" < ${fromMinutes(within.to)} AND "to" > ${fromMinutes(within.from)} AND NOT ("eventId" = ${eventId} AND cause = 'MEETING')
+      AND ("subjectKind" = 'ROOM' AND "subjectId" = ANY(${rooms.map((room) => room.id)})
+        OR "subjectKind" = 'PERSON' AND "subjectId" = ANY(${participants.map((person) => person.personId)}))
+    ORDER BY "from"`
   const byId = new Map(rooms.map((room) => [room.id, room]))
   return rows.map((row): OutsideHold => {
     const withMargins = row.cause === "MEETING" || row.cause === "BOOKING"
