@@ -15,7 +15,7 @@ import { type DatedMandate, deputiesInOffice, outOfOffice } from "./rules/mandat
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */
-type DayFacts = { readonly mandates: readonly DatedMandate[]; readonly open: readonly string[] }
+export type DayFacts = { readonly mandates: readonly DatedMandate[]; readonly open: readonly string[] }
 /** Minutes after its planned end by which a meeting should have been closed. */
 const CLOSED_WITHIN = 120
 

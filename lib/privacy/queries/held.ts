@@ -187,8 +187,9 @@ async function attendanceHeld(
   { t, locale, stamp, joined }: LineWords,
 ): Promise<HeldLine[]> {
   const where = { participationId: { in: participations.map(({ id }) => id) } }
-  const [cards, entries, mandates, entered, decisions] = await Promise.all([
+  const [cards, badges, entries, mandates, entered, decisions] = await Promise.all([
     db().checkInCard.findMany({ where }),
+    db().printedBadge.findMany({ where }),
     db().registerEntry.findMany({ where, orderBy: { at: "asc" } }),
     db().mandateChange.findMany({ where }),
     db().enteredAttendance.findMany({ where: { personId }, orderBy: { date: "asc" } }),
@@ -199,6 +200,7 @@ async function attendanceHeld(
   const line = (when: string, ...parts: string[]): HeldLine => [t("sections.attendance"), when, joined(...parts)]
   return [
     ...cards.map(() => line("", t("values.card"))),
+    ...badges.map(() => line("", t("values.badge"))),
     ...entries.map(({ participationId, at, kind, way, door }) =>
       line(stamp(at, participationId), word("attendance", `entry.${kind}`), word("attendance", `way.${way}`), door),
     ),

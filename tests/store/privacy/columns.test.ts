@@ -8,7 +8,7 @@ freshDatabase()
 const EXEMPT: Readonly<Record<string, string>> = {
   "the person's own row, which is deleted; other rows hold other people's details": `
     Person Participation.duty Participation.presidiumDuty Participation.executiveGroup Participation.diet SeatHistory
-    ChannelChoice CheckInCard DutyMember Invitation PersonalLink FeedLink`,
+    ChannelChoice CheckInCard DutyMember Invitation PersonalLink FeedLink PrintedBadge`,
   "rows about the person are deleted or emptied whole (lib/privacy/store/erase.ts)": "Step OutboxMessage AuditEntry",
   "an account stays, and so does the name under which its user worked": `
     User Session SignInAttempts ClaimToken AbsenceDecision.byName EnteredAttendance.byName HeadCount.byName
@@ -34,7 +34,8 @@ const EXEMPT: Readonly<Record<string, string>> = {
     Meeting.waitsFor MeetingScope.role MeetingScope.kind Occupancy.subjectKind Occupancy.cause Occupancy.role
     PhoneCall.result PrintRecord.kind Register.kind RegisterEntry.nonce RegisterEntry.kind RegisterEntry.way
     RegisterEntry.voids RunMark.nonce RunMark.kind RunSheet.printed SeatingPlan.settings Task.kind Task.area Task.stage
-    Task.proof Task.told UnitAgent.role Vote.method Vote.share Waiver.findingKey Wording.kind`,
+    Task.proof Task.told UnitAgent.role Vote.method Vote.share Waiver.findingKey Wording.kind
+    GateClosing.redMembers TaskFile.sender Waiver.members`,
 }
 
 it("every column that can hold a name is searched when somebody is erased, or has a reason not to be", async () => {

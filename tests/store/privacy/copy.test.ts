@@ -95,6 +95,8 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
   "Presence.participationId": ({ participationId }) => db().presence.create({ data: { participationId, ...answer } }),
   "Presence.substituteId": ({ participationId, otherId }) =>
     db().presence.create({ data: { participationId: otherId, substituteId: participationId, ...answer } }),
+  "PrintedBadge.participationId": ({ participationId }) =>
+    db().printedBadge.create({ data: { participationId, mark: "" } }),
   "RegisterEntry.participationId": ({ participationId, meetingId }) => {
     const entry = { nonce: "n", number: 1, kind: "IN", way: "self", at: NOW, scannedAt: NOW, receivedAt: NOW }
     return db().registerEntry.create({ data: { participationId, meetingId, ...entry, byId: "", byName: "" } })
