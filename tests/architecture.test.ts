@@ -186,6 +186,18 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "lib/a.ts": "const [a, b] = [await f(), await g()]" },
       { "lib/a.ts": "const [a, b] = [x, y].map(f)" },
     ],
+    ...[
+      ["seats.map((one) => one.id)", "seats.map((seat) => seat.one)"],
+      ["const { reply: said = 1 } = row", "const { said = 1 } = row"],
+      ["for (const [, held] of holds) use(held)", "use({ held: true }) // const held = 1"],
+      ["function told() {}", "const rules = { told() {} }"],
+      ["function f({ id, ...mine }: Row) {}", "function f({ id, mine }: Row) {}"],
+      ["type Go = (here: string) => void", "type Tab = { here: boolean }"],
+    ].map(([vague = "", plain = ""]): [string, Files, Files] => [
+      "variables, parameters and functions say what they are",
+      { "lib/a.ts": vague },
+      { "lib/a.ts": plain },
+    ]),
     [
       "related rows are counted by groupBy or count",
       { "lib/people/queries/a.ts": `select: { _count: { select: { rooms: true } } }` },

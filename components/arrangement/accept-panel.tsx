@@ -116,7 +116,9 @@ export function AcceptPanel({
           <div className="mb-3">
             <Callout tone="amber" title={t("accept.partWarns", { count: arising.length })}>
               <Sentences findings={arising} words={words} />
-              {arising.some((one) => one.kind === "room_taken") ? <p className="m-0">{t("accept.partTaken")}</p> : null}
+              {arising.some((finding) => finding.kind === "room_taken") ? (
+                <p className="m-0">{t("accept.partTaken")}</p>
+              ) : null}
             </Callout>
           </div>
         ) : null}

@@ -52,7 +52,7 @@ export function Result({
   const [refused, setRefused] = useState<ReadonlySet<string>>(new Set())
   const firstMoved = days.findIndex((day) => moves.some((move) => move.from >= day.from && move.from < day.to))
   const [picked, setPicked] = useState<string | null>(null)
-  const day = days.find((one) => one.iso === picked) ?? days[Math.max(0, firstMoved)]
+  const day = days.find((candidate) => candidate.iso === picked) ?? days[Math.max(0, firstMoved)]
   const prepared = useMemo(() => prepare(plan), [plan])
   const chosen = useMemo(() => moves.filter((move) => !refused.has(move.meetingId)), [moves, refused])
   const chosenEffect = useMemo(

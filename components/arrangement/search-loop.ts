@@ -29,16 +29,16 @@ export function searchLoop(tell: (news: ArrangeNews) => void, pace: Pace): (ask:
     }
     const run: Search = search(problem, { seed, from })
     let steps = FIRST_STEPS
-    let told = 0
+    let reportedAt = 0
     let fresh = true
     const say = (done: boolean) => {
-      told = performance.now()
+      reportedAt = performance.now()
       fresh = false
       const arranged = done ? descend(problem, run.best().assignments) : run.best()
       // Conflicts among meetings that may not move are not reported.
       const conflict = done ? conflictOf(problem, arranged, LOOK) : null
       if (conflict?.meetings.some((m) => !problem.real?.pinned[m])) tell({ kind: "impossible", conflict, arranged })
-      tell({ kind: "best", arranged, steps: run.steps, elapsedMs: told - begun, done })
+      tell({ kind: "best", arranged, steps: run.steps, elapsedMs: reportedAt - begun, done })
     }
     const turn = () => {
       const before = performance.now()
@@ -51,7 +51,7 @@ export function searchLoop(tell: (news: ArrangeNews) => void, pace: Pace): (ask:
       if (run.advance(steps, progress)) fresh = true
       const now = performance.now()
       steps = Math.max(16, Math.min(MOST_STEPS, Math.round((steps * pace.slice) / Math.max(now - before, 0.5))))
-      if (fresh || now - told > 4 * REPORT) if (now - told > REPORT) say(false)
+      if (fresh || now - reportedAt > 4 * REPORT) if (now - reportedAt > REPORT) say(false)
       timer = setTimeout(turn, pace.pause)
     }
     finish = () => say(true)

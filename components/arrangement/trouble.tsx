@@ -15,18 +15,18 @@ export function StuckNote({ stuck, words }: { stuck: readonly Stuck[]; words: Mo
     <div className="mb-4">
       <Callout tone="amber" title={t("stuck.title", { count: stuck.length })}>
         <ul className="m-0 list-disc pl-5">
-          {stuck.map((one) => {
-            const title = words.title(one.meetingId)
+          {stuck.map((problem) => {
+            const title = words.title(problem.meetingId)
             return (
-              <li key={one.meetingId}>
-                {one.reason === "no_room_fits"
+              <li key={problem.meetingId}>
+                {problem.reason === "no_room_fits"
                   ? t("stuck.no_room_fits", {
                       title,
-                      expected: one.expected,
-                      largest: one.largest,
-                      missing: one.missing.join(t("comma")) || "none",
+                      expected: problem.expected,
+                      largest: problem.largest,
+                      missing: problem.missing.join(t("comma")) || "none",
                     })
-                  : t(`stuck.${one.reason}`, { title })}
+                  : t(`stuck.${problem.reason}`, { title })}
               </li>
             )
           })}

@@ -31,8 +31,8 @@ export function useProposal(run: Run | null): Proposal | null {
     const reasons = moveReasons(plan, moves)
     const open = [...effect.remaining, ...effect.arising].filter(blocksPublishing)
     // A repair leaves nothing open of what it was asked for.
-    const mine = new Set(repaired ? effect.arising.filter(blocksPublishing) : aboutOf(open, about))
-    const elsewhere = open.filter((finding) => !mine.has(finding))
-    return { moves, effect, reasons, left: mine.size, elsewhere: new Set(elsewhere.map((finding) => finding.id)) }
+    const concerned = new Set(repaired ? effect.arising.filter(blocksPublishing) : aboutOf(open, about))
+    const elsewhere = open.filter((finding) => !concerned.has(finding))
+    return { moves, effect, reasons, left: concerned.size, elsewhere: new Set(elsewhere.map((finding) => finding.id)) }
   }, [arranged, repaired, keepsMuch, state, plan, built, about])
 }

@@ -31,8 +31,8 @@ export function WishesForm({
   onChange: (more: Partial<ArrangeForm>) => void
 }) {
   const t = useTranslations("arrangement.wishes")
-  const toggled = (list: readonly string[], one: string): string[] =>
-    list.includes(one) ? list.filter((other) => other !== one) : [...list, one]
+  const toggled = (list: readonly string[], value: string): string[] =>
+    list.includes(value) ? list.filter((other) => other !== value) : [...list, value]
   const time = (key: "dayFrom" | "dayTo", text: string) => {
     const minutes = minutesOf(text)
     if (minutes !== null) onChange({ [key]: key === "dayTo" && minutes === 0 ? DAY : minutes })

@@ -165,7 +165,7 @@ function WhoPanel({ draft }: { draft: BookingDraft }) {
   const t = useTranslations("bookings")
   const { form, change } = draft
   const busy = new Map<string, string[]>()
-  for (const { name, title } of draft.preview.previews.flatMap((one) => one.busy)) {
+  for (const { name, title } of draft.preview.previews.flatMap((preview) => preview.busy)) {
     const before = busy.get(name) ?? []
     if (!before.includes(title || t("taken"))) busy.set(name, [...before, title || t("taken")])
   }

@@ -46,7 +46,7 @@ export function choicesOf(
 ): { choices: OccurrenceChoice[]; undecided: number } {
   const all = previews.map((preview) => choiceOf(preview, decisions.get(preview.recurrenceId), zone))
   return {
-    choices: all.flatMap((one) => one ?? []),
-    undecided: all.filter((one) => one === undefined).length,
+    choices: all.flatMap((choice) => choice ?? []),
+    undecided: all.filter((choice) => choice === undefined).length,
   }
 }

@@ -103,10 +103,10 @@ export type Misfit = { code: "tooSmall" | "noLayout" | "lacking"; values: Record
 /** Why the room does not suit the form, as codes with data: too many people, a missing layout or equipment. */
 export function misfits(form: BookingForm, room: RoomDto | undefined, locale: Locale): Misfit[] {
   if (!room) return []
-  const layout = room.layouts.find((one) => one.layout === form.layout)
+  const layout = room.layouts.find((candidate) => candidate.layout === form.layout)
   const seats = layout?.capacity ?? room.capacity
   const expected = expectedOf(form) ?? 0
-  const lacking = form.equipment.filter((one) => !room.equipment.includes(one))
+  const lacking = form.equipment.filter((thing) => !room.equipment.includes(thing))
   return [
     ...(expected > seats ? [{ code: "tooSmall" as const, values: { seats, expected } }] : []),
     ...(form.layout !== "" && !layout ? [{ code: "noLayout" as const, values: { layout: form.layout } }] : []),

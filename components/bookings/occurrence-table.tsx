@@ -28,7 +28,7 @@ export function OccurrenceTable({
 }) {
   const t = useTranslations("bookings")
   const [onlyClashes, setOnlyClashes] = useState(false)
-  const clashing = previews.filter((one) => one.clash !== null).length
+  const clashing = previews.filter((preview) => preview.clash !== null).length
   const numbered = previews.map((preview, index) => ({ preview, number: index + 1 }))
   const shown = onlyClashes ? numbered.filter(({ preview }) => preview.clash !== null) : numbered
   return (

@@ -109,14 +109,15 @@ export function PeopleField({
   const t = useTranslations("bookings")
   const list = useList()
   const change = (personId: string, required: boolean) =>
-    onChange(people.map((one) => (one.personId === personId ? { ...one, required } : one)))
+    onChange(people.map((person) => (person.personId === personId ? { ...person, required } : person)))
   return (
     <fieldset className="m-0 min-w-0 border-0 p-0">
       <legend className="sr-only">{t("people.legend")}</legend>
       <PersonSearch
         label={t("people.add")}
         onChoose={({ id, name }) =>
-          people.some((one) => one.personId === id) || onChange([...people, { personId: id, name, required: true }])
+          people.some((person) => person.personId === id) ||
+          onChange([...people, { personId: id, name, required: true }])
         }
       />
       {people.length > 0 ? (
@@ -142,7 +143,7 @@ export function PeopleField({
                 <button
                   type="button"
                   aria-label={t("people.remove", { name })}
-                  onClick={() => onChange(people.filter((one) => one.personId !== personId))}
+                  onClick={() => onChange(people.filter((person) => person.personId !== personId))}
                   className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-ink"
                 >
                   ×

@@ -19,7 +19,7 @@ export function PlaceFields({
   const t = useTranslations("bookings")
   const locale = useLocale()
   const rooms = venues.flatMap((venue) => venue.rooms)
-  const room: RoomDto | undefined = rooms.find((one) => one.id === form.roomId)
+  const room: RoomDto | undefined = rooms.find((candidate) => candidate.id === form.roomId)
   const equipment = [...new Set([...(room?.equipment ?? []), ...form.equipment])]
   return (
     <div className="grid gap-3 sm:grid-cols-3">
@@ -32,10 +32,10 @@ export function PlaceFields({
         {venues.map((venue) => (
           <optgroup key={venue.id} label={venue.name}>
             {venue.rooms
-              .filter((one) => one.bookable !== false || one.id === form.roomId)
-              .map((one) => (
-                <option key={one.id} value={one.id}>
-                  {t("fields.roomOption", { room: one.name, seats: one.capacity })}
+              .filter((choice) => choice.bookable !== false || choice.id === form.roomId)
+              .map((choice) => (
+                <option key={choice.id} value={choice.id}>
+                  {t("fields.roomOption", { room: choice.name, seats: choice.capacity })}
                 </option>
               ))}
           </optgroup>
@@ -54,7 +54,7 @@ export function PlaceFields({
             {t("fields.layoutOption", { layout, capacity })}
           </option>
         ))}
-        {form.layout !== "" && !room?.layouts.some((one) => one.layout === form.layout) ? (
+        {form.layout !== "" && !room?.layouts.some((layout) => layout.layout === form.layout) ? (
           <option value={form.layout}>{form.layout}</option>
         ) : null}
       </SelectField>
@@ -70,16 +70,16 @@ export function PlaceFields({
       {equipment.length > 0 ? (
         <fieldset className="m-0 flex min-w-0 flex-wrap gap-x-4 gap-y-0 border-0 p-0 sm:col-span-3">
           <legend className="mb-1 p-0 text-[14px] text-ink-2">{t("fields.equipment")}</legend>
-          {equipment.map((one) => (
+          {equipment.map((thing) => (
             <CheckField
-              key={one}
-              label={one}
-              checked={form.equipment.includes(one)}
+              key={thing}
+              label={thing}
+              checked={form.equipment.includes(thing)}
               onChange={(event) =>
                 onChange({
                   equipment: event.target.checked
-                    ? [...form.equipment, one]
-                    : form.equipment.filter((other) => other !== one),
+                    ? [...form.equipment, thing]
+                    : form.equipment.filter((other) => other !== thing),
                 })
               }
             />

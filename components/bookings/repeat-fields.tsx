@@ -31,8 +31,8 @@ export function RepeatFields({
     onChange(every === "" ? null : { ...repeatFrom(every as Every, day), ...(repeat ? { end: repeat.end } : {}) })
   const toggle = (weekday: Weekday, on: boolean) => {
     if (!repeat) return
-    const next = on ? [...repeat.weekdays, weekday] : repeat.weekdays.filter((one) => one !== weekday)
-    if (next.length > 0) set({ weekdays: WEEKDAYS.filter((one) => next.includes(one)) })
+    const next = on ? [...repeat.weekdays, weekday] : repeat.weekdays.filter((other) => other !== weekday)
+    if (next.length > 0) set({ weekdays: WEEKDAYS.filter((code) => next.includes(code)) })
   }
   return (
     <fieldset className="m-0 grid gap-3 border-0 p-0 sm:grid-cols-3">

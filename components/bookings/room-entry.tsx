@@ -36,7 +36,7 @@ export function RoomEntryTile({
     className,
   )
   const title = words.titleOf(entry)
-  const said = (
+  const content = (
     <>
       <span className="font-medium" style={clamp(lines)}>
         {look === "contested" ? <span aria-hidden="true">● </span> : null}
@@ -57,11 +57,11 @@ export function RoomEntryTile({
   const hint = `${title} ${words.span(entry.from, entry.to)} ${words.stateOf(entry)}`
   return href ? (
     <Link href={href} className={all} style={looks} title={hint}>
-      {said}
+      {content}
     </Link>
   ) : (
     <div className={all} style={looks} title={hint}>
-      {said}
+      {content}
     </div>
   )
 }

@@ -49,9 +49,9 @@ export function gapsOf(
     .sort((a, b) => a.from - b.from)
   const gaps: Interval[] = []
   let free = first
-  for (const one of taken) {
-    if (Math.min(one.from, last) - free >= SHORTEST) gaps.push({ from: free, to: Math.min(one.from, last) })
-    free = Math.max(free, Math.ceil(one.to / 5) * 5)
+  for (const busy of taken) {
+    if (Math.min(busy.from, last) - free >= SHORTEST) gaps.push({ from: free, to: Math.min(busy.from, last) })
+    free = Math.max(free, Math.ceil(busy.to / 5) * 5)
   }
   if (last - free >= SHORTEST) gaps.push({ from: free, to: last })
   return gaps

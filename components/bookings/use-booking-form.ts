@@ -67,8 +67,8 @@ export function useBookingForm(initial: BookingForm, changed: Changed | null, zo
     save: () => {
       if (!fields || !ready) return
       if (changed) {
-        const one = { bookingId: changed.bookingId, revision: changed.revision }
-        void (rule ? updateSeries.run({ ...fields, ...one, rule, choices }) : update.run({ ...fields, ...one }))
+        const target = { bookingId: changed.bookingId, revision: changed.revision }
+        void (rule ? updateSeries.run({ ...fields, ...target, rule, choices }) : update.run({ ...fields, ...target }))
       } else void (rule ? createSeries.run({ ...fields, rule, choices }) : create.run(fields))
     },
   }

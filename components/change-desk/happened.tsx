@@ -64,4 +64,4 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
 const meetingsIn = (preview: ChangeDeskProps["preview"], scopes: readonly Choice[]): Choice[] =>
   (preview?.lines.meetings ?? [])
     .map(({ meetingId, title }) => ({ value: `meeting:${meetingId}`, label: title }))
-    .filter(({ value }) => !scopes.some((one) => one.value === value))
+    .filter(({ value }) => !scopes.some((known) => known.value === value))

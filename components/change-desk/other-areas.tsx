@@ -126,11 +126,13 @@ function Instead({ line, out, onChoose }: InsteadProps) {
         onChange={(event) => onChoose(meetingId, event.target.value)}
       >
         <option value="">{t("insteadNone")}</option>
-        {[...new Map([...(chosen ? [chosen] : []), ...suggested].map((one) => [one.id, one])).values()].map((one) => (
-          <option key={one.id} value={one.id}>
-            {one.name}
-          </option>
-        ))}
+        {[...new Map([...(chosen ? [chosen] : []), ...suggested].map((person) => [person.id, person])).values()].map(
+          (person) => (
+            <option key={person.id} value={person.id}>
+              {person.name}
+            </option>
+          ),
+        )}
       </SelectField>
     </div>
   )

@@ -17,7 +17,7 @@ export function PlaceLines({ places, halls, zone, why = {} }: Props) {
   const t = useTranslations("changeDesk")
   const locale = useLocale() as Locale
   const hallOf = new Map(halls.map((line) => [line.meetingId, line]))
-  const told = (place: PlaceOf): string => placeText(place, zone, locale, t("place.noTime"))
+  const placeWords = (place: PlaceOf): string => placeText(place, zone, locale, t("place.noTime"))
   return (
     <ul className="m-0 list-none p-0">
       {places.map(({ meetingId, title, was, is }) => {
@@ -26,8 +26,8 @@ export function PlaceLines({ places, halls, zone, why = {} }: Props) {
           <li key={meetingId} className="py-1.5">
             <b className="font-medium">{title}</b>
             <p className="m-0">
-              <del className="text-ink-2">{told(was)}</del> <span aria-hidden>→</span>{" "}
-              <ins className="font-medium no-underline">{told(is)}</ins>
+              <del className="text-ink-2">{placeWords(was)}</del> <span aria-hidden>→</span>{" "}
+              <ins className="font-medium no-underline">{placeWords(is)}</ins>
             </p>
             {why[meetingId] ? <p className="m-0 text-[14px] text-ink-2">{why[meetingId]}</p> : null}
             {hall ? (

@@ -29,10 +29,10 @@ export function RecordAreas({
       ) : null}
       {seats.length > 0 ? (
         <Area title={t("areas.seats")} count={seats.length}>
-          {seats.map((one) => (
-            <div key={one.meetingId}>
-              <RecordCards seats={one} zone={zone} folded={!papers} />
-              {papers?.(one.meetingId)}
+          {seats.map((lines) => (
+            <div key={lines.meetingId}>
+              <RecordCards seats={lines} zone={zone} folded={!papers} />
+              {papers?.(lines.meetingId)}
             </div>
           ))}
         </Area>

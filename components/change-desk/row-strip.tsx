@@ -7,20 +7,20 @@ const cell = "flex h-7 min-w-12 items-center justify-center rounded-sm border px
 /** A rostrum row before and after. Who moves is marked by colour and by bold type. */
 export function StripView({ strip, label }: { strip: RowStrip; label: string }) {
   const t = useTranslations("changeDesk")
-  const was = new Map(strip.before.flatMap((one, place) => (one ? [[one.id, place]] : [])))
-  const is = new Map(strip.after.flatMap((one, place) => (one ? [[one.id, place]] : [])))
-  const before = (one: Named | null, place: number): string =>
-    !one
+  const was = new Map(strip.before.flatMap((person, place) => (person ? [[person.id, place]] : [])))
+  const is = new Map(strip.after.flatMap((person, place) => (person ? [[person.id, place]] : [])))
+  const before = (person: Named | null, place: number): string =>
+    !person
       ? "border-dashed border-line text-ink-2"
-      : is.has(one.id)
-        ? is.get(one.id) === place
+      : is.has(person.id)
+        ? is.get(person.id) === place
           ? "border-line-2"
           : "border-line"
         : "border-dashed border-seal bg-seal-soft text-seal"
-  const after = (one: Named | null, place: number): string =>
-    !one
+  const after = (person: Named | null, place: number): string =>
+    !person
       ? "border-dashed border-line text-ink-2"
-      : was.get(one.id) === place
+      : was.get(person.id) === place
         ? "border-line-2"
         : "border-pine bg-pine-soft font-semibold text-pine"
   const line = (title: string, people: readonly (Named | null)[], tone: typeof before) => (
@@ -28,9 +28,9 @@ export function StripView({ strip, label }: { strip: RowStrip; label: string }) 
       <th scope="row" className="pr-2 text-left font-normal text-[13px] text-ink-2">
         {title}
       </th>
-      {people.map((one, place) => (
+      {people.map((person, place) => (
         <td key={strip.labels[place]} className="p-0.5">
-          <span className={`${cell} ${tone(one, place)}`}>{one?.name ?? t("empty")}</span>
+          <span className={`${cell} ${tone(person, place)}`}>{person?.name ?? t("empty")}</span>
         </td>
       ))}
     </tr>

@@ -94,9 +94,9 @@ function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omi
           onChange={(event) => onMethod(meetingId, event.target.value as typeof method)}
           className="mt-1 max-w-xs"
         >
-          {others.map((one) => (
-            <option key={one.method} value={one.method}>
-              {t("methodCards", { method: change(`methods.${one.method}`), cards: one.cards })}
+          {others.map((proposal) => (
+            <option key={proposal.method} value={proposal.method}>
+              {t("methodCards", { method: change(`methods.${proposal.method}`), cards: proposal.cards })}
             </option>
           ))}
         </SelectField>

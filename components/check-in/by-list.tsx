@@ -34,7 +34,7 @@ export function ByList({ desk }: { desk: DoorDesk }) {
       </div>
     )
   const missing = linesAt(groups.find(([name]) => name === chosen)?.[1] ?? [], "missing").map(({ person }) => person)
-  const here = missing.flatMap(({ id }) => (except.includes(id) ? [] : id))
+  const presentIds = missing.flatMap(({ id }) => (except.includes(id) ? [] : id))
   return (
     <>
       <FieldGroup legend={t("untick", { group: chosen || common("noGroup") })} least={104}>
@@ -44,7 +44,9 @@ export function ByList({ desk }: { desk: DoorDesk }) {
             label={name}
             checked={!except.includes(id)}
             className="py-1.5"
-            onChange={({ target }) => setExcept(target.checked ? except.filter((one) => one !== id) : [...except, id])}
+            onChange={({ target }) =>
+              setExcept(target.checked ? except.filter((other) => other !== id) : [...except, id])
+            }
           />
         ))}
       </FieldGroup>
@@ -53,10 +55,10 @@ export function ByList({ desk }: { desk: DoorDesk }) {
         <DoorButton
           strong
           className="flex-1"
-          disabled={here.length === 0}
-          onClick={() => desk.write(here, "list").then(() => open(null))}
+          disabled={presentIds.length === 0}
+          onClick={() => desk.write(presentIds, "list").then(() => open(null))}
         >
-          {t("allExcept", { here: here.length, except: missing.length - here.length })}
+          {t("allExcept", { here: presentIds.length, except: missing.length - presentIds.length })}
         </DoorButton>
       </div>
     </>

@@ -28,13 +28,13 @@ const WAYS = [
 function DoorCounts({ desk: { lines, door } }: { desk: DoorDesk }) {
   const t = useTranslations("checkIn")
   const common = useTranslations("register")
-  const here = lines.filter(({ moves }) => moves.arrived?.door === door)
+  const atThisDoor = lines.filter(({ moves }) => moves.arrived?.door === door)
   return (
     <p className="m-0 flex flex-wrap items-baseline gap-x-3 text-ink-2">
       <span className="flex-1 whitespace-nowrap">
-        {t("atThisDoor")} <strong className="text-[22px] text-ink">{here.length}</strong>
+        {t("atThisDoor")} <strong className="text-[22px] text-ink">{atThisDoor.length}</strong>
       </span>
-      {[...groupedBy(here, ({ person }) => person.category)].map(([category, own]) => (
+      {[...groupedBy(atThisDoor, ({ person }) => person.category)].map(([category, own]) => (
         <span key={category}>
           {common(`category.${category}`)} <strong className="text-ink">{own.length}</strong>
         </span>

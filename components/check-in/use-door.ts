@@ -60,8 +60,8 @@ export function useDoor(session: DoorSession, { pending, device }: DoorState, co
 
   const tell = (turn: Omit<Turn, "at">) => {
     const at = session.now()
-    const settled = (one: Turn) => one.doubt !== undefined && one.personId === turn.personId
-    setTurns((before) => [{ ...turn, at }, ...before.filter((one) => !settled(one))].slice(0, REMEMBERED))
+    const settled = (earlier: Turn) => earlier.doubt !== undefined && earlier.personId === turn.personId
+    setTurns((before) => [{ ...turn, at }, ...before.filter((earlier) => !settled(earlier))].slice(0, REMEMBERED))
   }
   const write = async (ids: readonly string[], way: DoorWay, kind: "IN" | "OUT" = "IN") =>
     tell({

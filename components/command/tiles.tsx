@@ -42,20 +42,26 @@ const Tile = ({
 /** Now and next of every room. */
 export function RoomsTile({ news, eventId, when }: Props) {
   const t = useTranslations("command")
-  const cell = (one: BoardMeeting | undefined, look: "current" | "next") =>
-    one && (
+  const cell = (meeting: BoardMeeting | undefined, look: "current" | "next") =>
+    meeting && (
       <p className="m-0">
         <span className={look === "current" ? "font-semibold text-pine" : "text-ink-2"}>
-          {t(look)} {when(one.from)}
+          {t(look)} {when(meeting.from)}
         </span>{" "}
-        <span className={look === "current" ? "font-bold font-serif text-[1.3em]" : ""}>{one.title}</span>{" "}
-        {one.delayed ? <b className="inline-block text-seal">● {t("delayed", { count: one.delayed })}</b> : null}
-        {one.run ? (
+        <span className={look === "current" ? "font-bold font-serif text-[1.3em]" : ""}>{meeting.title}</span>{" "}
+        {meeting.delayed ? (
+          <b className="inline-block text-seal">● {t("delayed", { count: meeting.delayed })}</b>
+        ) : null}
+        {meeting.run ? (
           <Link
-            href={`/live/${eventId}/${one.id}`}
-            className={one.run.end > one.to ? "block text-seal" : "block text-blue"}
+            href={`/live/${eventId}/${meeting.id}`}
+            className={meeting.run.end > meeting.to ? "block text-seal" : "block text-blue"}
           >
-            {t("run", { step: one.run.step, time: when(one.run.end), over: Math.max(0, one.run.end - one.to) })}
+            {t("run", {
+              step: meeting.run.step,
+              time: when(meeting.run.end),
+              over: Math.max(0, meeting.run.end - meeting.to),
+            })}
           </Link>
         ) : null}
       </p>

@@ -22,7 +22,7 @@ export async function StalePanel({ eventId, zone, version, sheet }: Props) {
   const href = (kind: string, more: Record<string, string> = {}) =>
     `/api/events/${eventId}/documents/${kind}?${new URLSearchParams({ version, meeting: meeting.id, ...more })}`
   const lines = [
-    ...cards.remove.map((one) => ({ id: `- ${one.id}`, seat: one.seat, name: one.name, what: t("cards.remove") })),
+    ...cards.remove.map((card) => ({ id: `- ${card.id}`, seat: card.seat, name: card.name, what: t("cards.remove") })),
     ...cards.print.map((task) => ({
       id: task.card.id,
       seat: task.card.seat,

@@ -24,7 +24,7 @@ export function FindingsPanel({
   aside?: ReactNode
   empty?: ReactNode
 }) {
-  const sorted = [...findings.filter((one) => !one.waived), ...findings.filter((one) => one.waived)]
+  const sorted = [...findings.filter((finding) => !finding.waived), ...findings.filter((finding) => finding.waived)]
   const lines = sorted.map((finding) => ({ finding, text: words.finding(finding) }))
   return (
     <Panel title={title} aside={aside}>

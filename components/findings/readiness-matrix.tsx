@@ -66,20 +66,20 @@ export function ReadinessMatrix({ rows, chosen }: Props) {
                 </th>
                 {WORK_AREAS.map((area, at) => {
                   const [light = "none", count, owner] = cells[at] ?? []
-                  const here = chosen === `${id} ${area}`
+                  const isChosen = chosen === `${id} ${area}`
                   const wrong = light === "red" || light === "amber"
                   return (
                     <td key={area} className={classNames("border-line-2 border-l p-0", LOOKS[light])}>
                       <Link
                         href={`?row=${id}&area=${area}`}
                         scroll={false}
-                        tabIndex={here ? 0 : -1}
-                        aria-current={here}
+                        tabIndex={isChosen ? 0 : -1}
+                        aria-current={isChosen}
                         onKeyDown={moveFocus}
                         onClick={reveal}
                         className={classNames(
                           "relative block min-h-12 rounded-sm border-2 py-1",
-                          here ? "border-ink" : "border-transparent",
+                          isChosen ? "border-ink" : "border-transparent",
                         )}
                       >
                         <span className="sr-only">

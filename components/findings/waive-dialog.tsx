@@ -64,9 +64,9 @@ export function WaiveDialog({
             value={end}
             onChange={(event) => setEnd(event.target.value as End)}
           >
-            {ENDS.map((one) => (
-              <option key={one} value={one}>
-                {t(`waiver.until.${one}`)}
+            {ENDS.map((choice) => (
+              <option key={choice} value={choice}>
+                {t(`waiver.until.${choice}`)}
               </option>
             ))}
           </SelectField>

@@ -17,7 +17,7 @@ export function ByHand({
   const t = useTranslations("import.byHand")
   const all = rows.flatMap(({ byHand = [] }) => byHand)
   if (all.length === 0) return null
-  const taken = all.filter((one) => one.taken).length
+  const taken = all.filter((edit) => edit.taken).length
   const kept = all.length - taken
   return (
     <div className="p-4 pb-1">

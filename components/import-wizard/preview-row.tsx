@@ -75,11 +75,11 @@ export function PreviewLines(props: Props) {
   const { row, sheetName, zone, columns, labelOf, answer, busy, onAnswer, onTake, valueWords } = props
   const t = useTranslations("import")
   const words = useProblemWords()
-  const told = row.problems.filter((problem) => problem.severity !== "note" || row.status === "skipped")
+  const problems = row.problems.filter((problem) => problem.severity !== "note" || row.status === "skipped")
   const notes = row.problems.filter((problem) => problem.severity === "note")
   const { byHand = [] } = row
-  const changes = row.changes.filter(({ field }) => !byHand.some((one) => one.field === field))
-  const explained = told.length > 0 || changes.length > 0 || byHand.length > 0 || row.candidates
+  const changes = row.changes.filter(({ field }) => !byHand.some((edit) => edit.field === field))
+  const explained = problems.length > 0 || changes.length > 0 || byHand.length > 0 || row.candidates
   const reasonId = `why-${row.sheet}-${row.row}`
   return (
     <>
@@ -124,7 +124,7 @@ export function PreviewLines(props: Props) {
         <tr>
           <td />
           <td colSpan={columns.length + (zone === null ? 1 : 2)} id={reasonId} className="!pt-0 pb-2">
-            {told.map((problem, index) => (
+            {problems.map((problem, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the problems of a row do not move
               <p key={index} className={classNames("m-0 text-[14px]", TEXT[problem.severity])}>
                 <span aria-hidden="true" className="mr-1 text-[10px]">

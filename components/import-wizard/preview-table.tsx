@@ -39,7 +39,7 @@ export const countOf = (rows: readonly PreviewRow[], status: RowStatus): number 
 /** The row with the user's choices as they stand, also while the file is read again. */
 const chosenIn = (row: PreviewRow, resolutions: Props["resolutions"]): PreviewRow =>
   row.byHand
-    ? { ...row, byHand: row.byHand.map((one) => ({ ...one, taken: isTaken(resolutions, row, one.field) })) }
+    ? { ...row, byHand: row.byHand.map((edit) => ({ ...edit, taken: isTaken(resolutions, row, edit.field) })) }
     : row
 
 /** All rows of the file, a hundred per page. Shows errors first if there are any. */

@@ -18,7 +18,7 @@ type Props = {
 
 /** The changes since the delegate last acknowledged them (知道了). Stays until they do so again. */
 export function ChangeNotice({ words, link, version, changes, starts, publishedAt, zone }: Props) {
-  const { t, changes: told, locale } = words
+  const { t, changes: changeWords, locale } = words
   return (
     <section aria-labelledby="changes" className="mx-3 mt-3 rounded-lg border border-seal bg-seal-soft px-4 py-[0.7em]">
       <PostForm
@@ -44,7 +44,7 @@ export function ChangeNotice({ words, link, version, changes, starts, publishedA
         {changes.map((change, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes while it is shown
           <li key={index} className="mt-1">
-            <ChangeLine parts={changeParts(change, told, zone, locale, starts)} />
+            <ChangeLine parts={changeParts(change, changeWords, zone, locale, starts)} />
           </li>
         ))}
       </ul>

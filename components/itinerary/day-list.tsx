@@ -35,12 +35,12 @@ export function DayList({ days, ...shared }: Shared & { days: readonly OwnDay[] 
             <h2 className="m-0 font-semibold text-[1em] text-ink-2">
               {dayLabel(new Date(entries[0]?.startsAt ?? day), zone, locale)}
             </h2>
-            {leave.map((one) => {
-              const { from, to } = one.scope
+            {leave.map((request) => {
+              const { from, to } = request.scope
               if (from === null || dayOf(from, zone) !== day) return null
               const part = partOfSpan(from, to, day, zone)
               const what = part ? t(`leave.${part}`) : `${timeOf(from, zone)}–${timeOf(to, zone)}`
-              return <LeaveLine key={one.id} {...{ words, link, what }} leave={one} />
+              return <LeaveLine key={request.id} {...{ words, link, what }} leave={request} />
             })}
           </div>
           <ul className="m-0 list-none p-0">
@@ -80,9 +80,9 @@ function Held({ words, link, now, views, leave, asks, entry }: Shared & { entry:
   const { t, changes } = words
   const { meetingId, seat } = entry
   const view = views.get(meetingId)
-  const own = leave.find((one) => one.scope.meetingId === meetingId)
-  const held = { meetingId, startsAt: new Date(entry.startsAt) }
-  const away = leave.some((one) => one.decision !== "REFUSED" && scopeCovers(one.scope, held))
+  const own = leave.find((request) => request.scope.meetingId === meetingId)
+  const occasion = { meetingId, startsAt: new Date(entry.startsAt) }
+  const away = leave.some((request) => request.decision !== "REFUSED" && scopeCovers(request.scope, occasion))
   const details = [
     isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor,
     entry.chairText === "" ? "" : t("chair", { chair: entry.chairText }),

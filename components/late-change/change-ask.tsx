@@ -80,7 +80,7 @@ export function ChangeAsk({
       </div>
       {only && open === "substitute" ? (
         <Substitute
-          candidates={[...people.values()].filter((one) => one.attends && !placeOf.has(one.id))}
+          candidates={[...people.values()].filter((person) => person.attends && !placeOf.has(person.id))}
           onChoose={(stands, takes) => add({ substitutes: [...change.substitutes, { out: only, in: stands, takes }] })}
         />
       ) : null}
@@ -88,7 +88,10 @@ export function ChangeAsk({
         <NewRank
           onChoose={(rank) =>
             add({
-              ranks: [...change.ranks.filter((one) => one.participationId !== only), { participationId: only, rank }],
+              ranks: [
+                ...change.ranks.filter((other) => other.participationId !== only),
+                { participationId: only, rank },
+              ],
             })
           }
         />
@@ -111,9 +114,9 @@ function Substitute({
   return (
     <div className="mt-3 grid gap-2">
       <SelectField label={t("substitute.who")} value={who} onChange={(event) => setWho(event.target.value)}>
-        {candidates.map((one) => (
-          <option key={one.id} value={one.id}>
-            {[one.shownName, one.groupName || one.unit].filter(Boolean).join(" · ")}
+        {candidates.map((person) => (
+          <option key={person.id} value={person.id}>
+            {[person.shownName, person.groupName || person.unit].filter(Boolean).join(" · ")}
           </option>
         ))}
       </SelectField>

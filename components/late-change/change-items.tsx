@@ -25,27 +25,27 @@ export function ChangeItems({
     const found = seatOf.get(id)
     return found ? seatWords(venues, found) : id
   }
-  const without = <T,>(list: readonly T[], gone: T): T[] => list.filter((one) => one !== gone)
+  const without = <T,>(list: readonly T[], gone: T): T[] => list.filter((other) => other !== gone)
   const items = [
     ...change.absent.map((id) => ({
       key: `absent ${id}`,
       text: t("items.absent", { name: name(id) }),
       rest: { ...change, absent: without(change.absent, id) },
     })),
-    ...change.substitutes.map((one) => ({
-      key: `substitute ${one.out}`,
-      text: t("items.substitute", { out: name(one.out), in: name(one.in) }),
-      rest: { ...change, substitutes: without(change.substitutes, one) },
+    ...change.substitutes.map((substitute) => ({
+      key: `substitute ${substitute.out}`,
+      text: t("items.substitute", { out: name(substitute.out), in: name(substitute.in) }),
+      rest: { ...change, substitutes: without(change.substitutes, substitute) },
     })),
     ...change.added.map((id) => ({
       key: `added ${id}`,
       text: t("items.added", { name: name(id) }),
       rest: { ...change, added: without(change.added, id) },
     })),
-    ...change.ranks.map((one) => ({
-      key: `rank ${one.participationId}`,
-      text: t("items.rank", { name: name(one.participationId), rank: one.rank }),
-      rest: { ...change, ranks: without(change.ranks, one) },
+    ...change.ranks.map((rank) => ({
+      key: `rank ${rank.participationId}`,
+      text: t("items.rank", { name: name(rank.participationId), rank: rank.rank }),
+      rest: { ...change, ranks: without(change.ranks, rank) },
     })),
     ...change.broken.map((id) => ({
       key: `broken ${id}`,

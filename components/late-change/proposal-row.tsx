@@ -87,13 +87,13 @@ function useSentences({ method, areas, parity }: ChangeProposal, name: (id: stri
     if (head.kind === "delegation") return t("areas.delegation", { name: head.name, method: how })
     return t("areas.zone", { category: messageOfData(seating, `category.${head.category}`), method: how })
   }
-  const parityWords = (one: ParityChange): string => {
-    const turn = one.before % 2 === one.after % 2 ? "same" : one.before % 2 === 1 ? "odd_even" : "even_odd"
+  const parityWords = (change: ParityChange): string => {
+    const turn = change.before % 2 === change.after % 2 ? "same" : change.before % 2 === 1 ? "odd_even" : "even_odd"
     return phrases(
       [
-        t(`parity.${turn}`, { row: one.row, before: one.before, after: one.after }),
-        one.movedFrom > 0 ? t("parity.moved", { from: Math.max(0, one.movedFrom - 1) }) : t("parity.still"),
-        t(`parity.${one.first}`),
+        t(`parity.${turn}`, { row: change.row, before: change.before, after: change.after }),
+        change.movedFrom > 0 ? t("parity.moved", { from: Math.max(0, change.movedFrom - 1) }) : t("parity.still"),
+        t(`parity.${change.first}`),
       ],
       locale,
     )

@@ -37,9 +37,9 @@ export function SharePanel({
               value={from}
               onChange={(event) => setFrom(event.target.value)}
             >
-              {others.map((one) => (
-                <option key={one.planId} value={one.planId}>
-                  {one.title}
+              {others.map((plan) => (
+                <option key={plan.planId} value={plan.planId}>
+                  {plan.title}
                 </option>
               ))}
             </SelectField>

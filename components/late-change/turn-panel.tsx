@@ -41,7 +41,7 @@ export function TurnPanel({
     const found = seatOf.get(id)
     return found ? seatWords(venues, found) : id
   }
-  const areas = [...new Set(change.seats.map((one) => one.area))]
+  const areas = [...new Set(change.seats.map((turned) => turned.area))]
   return (
     <Panel title={title}>
       <div className="flex flex-col gap-2 px-4 py-3">
@@ -68,8 +68,8 @@ export function TurnPanel({
         ) : null}
       </div>
       {areas.map((area) => {
-        const seats = change.seats.filter((one) => one.area === area)
-        const section = geometry.seats.find((one) => one.area === area)?.sectionName ?? ""
+        const seats = change.seats.filter((turned) => turned.area === area)
+        const section = geometry.seats.find((hallSeat) => hallSeat.area === area)?.sectionName ?? ""
         return <TurnTable key={area} title={section} turn={title} {...{ seats, seat, names }} />
       })}
     </Panel>

@@ -39,31 +39,33 @@ export function TurnTable({
             </tr>
           </thead>
           <tbody>
-            {seats.map((one) => (
-              <tr key={one.seatId}>
+            {seats.map((turned) => (
+              <tr key={turned.seatId}>
                 <th scope="row" className={`${cell} whitespace-nowrap font-normal max-sm:flex-1`}>
-                  {seat(one.seatId)}
+                  {seat(turned.seatId)}
                 </th>
-                <td className={cardCell(one.away)} data-column={t("changeover.takeAway")}>
-                  {one.away ? (
+                <td className={cardCell(turned.away)} data-column={t("changeover.takeAway")}>
+                  {turned.away ? (
                     <>
-                      {names.get(one.away.participationId)}
+                      {names.get(turned.away.participationId)}
                       <span className={quiet}>
-                        {one.away.to === null ? t("changeover.gone") : t("changeover.to", { seat: seat(one.away.to) })}
+                        {turned.away.to === null
+                          ? t("changeover.gone")
+                          : t("changeover.to", { seat: seat(turned.away.to) })}
                       </span>
                     </>
                   ) : (
                     "—"
                   )}
                 </td>
-                <td className={cardCell(one.put)} data-column={t("changeover.put")}>
-                  {one.put ? (
+                <td className={cardCell(turned.put)} data-column={t("changeover.put")}>
+                  {turned.put ? (
                     <>
-                      <b className="font-medium">{names.get(one.put.participationId)}</b>
+                      <b className="font-medium">{names.get(turned.put.participationId)}</b>
                       <span className={quiet}>
-                        {one.put.from === null
+                        {turned.put.from === null
                           ? t("changeover.fresh")
-                          : t("changeover.from", { seat: seat(one.put.from) })}
+                          : t("changeover.from", { seat: seat(turned.put.from) })}
                       </span>
                     </>
                   ) : (

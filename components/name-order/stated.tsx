@@ -34,10 +34,10 @@ export function Stated({
   const line = "flex items-start gap-2 border-line-2 border-b py-2 last:border-b-0"
   return (
     <ul className="m-0 list-none p-0 text-[14px]">
-      {characters.map(({ char, strokes: said, usual }) => (
+      {characters.map(({ char, strokes: stated, usual }) => (
         <li key={char} className={line}>
           <span className="min-w-0 flex-1">
-            {t("char", { char, count: said.length })} <span lang="zh-CN">{signsOf(said)}</span>
+            {t("char", { char, count: stated.length })} <span lang="zh-CN">{signsOf(stated)}</span>
             <span className="block text-ink-2">{t("usual", { count: usual.length })}</span>
           </span>
           {mayEdit ? (

@@ -11,7 +11,7 @@ export const STROKE_SIGNS: readonly { digit: string; sign: string; word: "h" | "
   { digit: "4", sign: "丶", word: "d" },
   { digit: "5", sign: "乛", word: "z" },
 ]
-const signOf = (digit: string) => STROKE_SIGNS.find((one) => one.digit === digit)
+const signOf = (digit: string) => STROKE_SIGNS.find((sign) => sign.digit === digit)
 
 /** Strokes 1–5 as signs in writing order: 一丨丿丶乛. */
 export const signsOf = (strokes: string): string => [...strokes].map((digit) => signOf(digit)?.sign ?? "").join("")

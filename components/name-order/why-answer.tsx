@@ -25,8 +25,8 @@ export function WhyAnswer({ why, first, second }: { why: Why; first: string; sec
       </ol>
       {why.drawn ? (
         <div className="mt-3 grid gap-3">
-          {why.drawn.map((one) => (
-            <StrokeSigns key={one.char} {...one} />
+          {why.drawn.map((character) => (
+            <StrokeSigns key={character.char} {...character} />
           ))}
         </div>
       ) : null}

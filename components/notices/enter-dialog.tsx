@@ -42,9 +42,9 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
           value={answer}
           onChange={(event) => setAnswer(event.target.value as GivenAnswer)}
         >
-          {ANSWERS.filter((one) => one !== "SUBSTITUTE" || mayBeRepresented(row.category)).map((one) => (
-            <option key={one} value={one}>
-              {t(`answers.${one}`)}
+          {ANSWERS.filter((choice) => choice !== "SUBSTITUTE" || mayBeRepresented(row.category)).map((choice) => (
+            <option key={choice} value={choice}>
+              {t(`answers.${choice}`)}
             </option>
           ))}
         </SelectField>

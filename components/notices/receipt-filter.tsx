@@ -43,9 +43,9 @@ export function ReceiptFilter({
     >
       {view.notice === "" ? null : <input type="hidden" name="notice" value={view.notice} />}
       <SelectField hideLabel label={t("list.filter")} name="list" defaultValue={view.list}>
-        {RECEIPT_LISTS.map((one) => (
-          <option key={one} value={one}>
-            {t(`list.${one}`, { count: counts[one] })}
+        {RECEIPT_LISTS.map((list) => (
+          <option key={list} value={list}>
+            {t(`list.${list}`, { count: counts[list] })}
           </option>
         ))}
       </SelectField>

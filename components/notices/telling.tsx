@@ -9,7 +9,7 @@ import { useList } from "@/components/ui/use-list"
 type Told = { readonly toCall: readonly string[] }
 
 /** Says whom no mail has reached. That stays until it is closed. */
-function useToCall(): (told: Told) => void {
+function useToCall(): (result: Told) => void {
   const t = useTranslations("shell")
   const tell = useToast()
   const list = useList()
@@ -30,8 +30,8 @@ export function TellingButton<I, T extends Told>({
 }: ComponentProps<typeof ActionButton<I, T>> & { goTo?: string }) {
   const toCall = useToCall()
   const router = useRouter()
-  const finish = (told: T) => {
-    toCall(told)
+  const finish = (result: T) => {
+    toCall(result)
     if (goTo) router.replace(goTo)
   }
   return <ActionButton {...props} onDone={finish} />

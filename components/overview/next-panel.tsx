@@ -33,7 +33,7 @@ type Props = {
 /** What to do next, as one named step with its button; below it what follows, and how far the preparation is. */
 export async function NextPanel({ base, steps, waiting }: Props) {
   const t = await getTranslations("overview")
-  const open = steps.filter((one) => !one.done)
+  const open = steps.filter((step) => !step.done)
   const [decision, ...decisions] = waiting
   const [first, ...rest] = open
   const later = (decision ? open : rest).slice(0, SHOWN)

@@ -64,7 +64,7 @@ export function PeopleBoard({ scene, initialMeetingId }: { scene: Scene; initial
   const [span, setSpan] = useAddressChoice("span", "day", SPANS)
   const [minutes, setMinutes] = useState(60)
   const [person, setPerson] = useState<string | null>(null)
-  const subject = subjects.find((one) => one.key === key) ?? subjects[subjects.length - 1]
+  const subject = subjects.find((candidate) => candidate.key === key) ?? subjects[subjects.length - 1]
   const days = useMemo(
     () => (span === "day" ? scene.days.filter((day) => day.iso === scene.today.iso) : scene.days),
     [span, scene.days, scene.today.iso],
@@ -135,11 +135,11 @@ export function PeopleBoard({ scene, initialMeetingId }: { scene: Scene; initial
             style={{ paddingTop: first * ROW, paddingBottom: (numbers.length - end) * ROW }}
           >
             {numbers.slice(first, end).map((number, at) => {
-              const one = prepared.roster.people[number]
-              return one ? (
+              const member = prepared.roster.people[number]
+              return member ? (
                 <PersonRow
-                  key={one.id}
-                  person={one}
+                  key={member.id}
+                  person={member}
                   index={first + at}
                   size={numbers.length}
                   optional={first + at >= required}

@@ -21,7 +21,7 @@ export function SubjectFields({
   onMinutes: (minutes: number) => void
 }) {
   const t = useTranslations("finder.people")
-  const meetings = subjects.flatMap((one) => (one.kind === "meeting" ? [one] : []))
+  const meetings = subjects.flatMap((subject) => (subject.kind === "meeting" ? [subject] : []))
   const waiting = meetings.filter(({ meeting }) => meeting.from === null)
   const placed = meetings.filter(({ meeting }) => meeting.from !== null)
   const list = (some: typeof meetings) =>
@@ -39,10 +39,10 @@ export function SubjectFields({
         onChange={(event) => onSubject(event.target.value)}
       >
         <optgroup label={t("groups")}>
-          {subjects.map((one) =>
-            one.kind === "meeting" ? null : (
-              <option key={one.key} value={one.key}>
-                {one.kind === "group" ? one.name : t(`subjects.${one.kind}`)}
+          {subjects.map((subject) =>
+            subject.kind === "meeting" ? null : (
+              <option key={subject.key} value={subject.key}>
+                {subject.kind === "group" ? subject.name : t(`subjects.${subject.kind}`)}
               </option>
             ),
           )}

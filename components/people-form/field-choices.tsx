@@ -24,9 +24,9 @@ export function FieldChoices({
     ))
   const { choices = [], blank } = fieldOf(field)
   const offered = [...new Set([...(blank === null ? [""] : []), ...choices, value])]
-  return offered.map((one) => (
-    <option key={one} value={one}>
-      {one === "" ? t("none") : fieldText(field, one, t)}
+  return offered.map((choice) => (
+    <option key={choice} value={choice}>
+      {choice === "" ? t("none") : fieldText(field, choice, t)}
     </option>
   ))
 }

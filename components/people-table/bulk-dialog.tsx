@@ -62,7 +62,7 @@ export function BulkDialog({ count, open, busy, groups, onClose, onSave }: Props
                 label={t(`fields.${field}`)}
                 checked={ticked.includes(field)}
                 onChange={(event) =>
-                  setTicked(event.target.checked ? [...ticked, field] : ticked.filter((one) => one !== field))
+                  setTicked(event.target.checked ? [...ticked, field] : ticked.filter((other) => other !== field))
                 }
               />
               {isChosen(field) ? (

@@ -110,7 +110,7 @@ function useEditedRows(
   const put = (id: string, patch: ParticipantPatch): void =>
     setEdited((now) => ({
       ...now,
-      rows: now.rows.map((one) => (one.id === id ? patchedRow(one, patch, groups) : one)),
+      rows: now.rows.map((row) => (row.id === id ? patchedRow(row, patch, groups) : row)),
     }))
   const saving = useAction(actions.edit)
   const edit = async (row: RosterRow, patch: ParticipantPatch) => {

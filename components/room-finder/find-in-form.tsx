@@ -29,10 +29,10 @@ const BLANK = { code: "", note: "", dress: "", position: 0, cancelled: false, re
 
 /** The meeting as entered in the form, with people read from the text. A new one has no id. */
 function meetingOf(draft: Draft, meeting: MeetingPlan | null, prepared: Prepared): MeetingPlan {
-  const { day: _day, from: _from, to: _to, people: _people, without: _without, parentId, ...said } = draft
+  const { day: _day, from: _from, to: _to, people: _people, without: _without, parentId, ...fields } = draft
   const base = meeting ?? { ...BLANK, id: "", eventId: "", from: null, to: null, roomId: null }
   const scopes = scopesOfForm(draft, meeting, rosterOfPeople(prepared.plan.participants))
-  return { ...base, ...said, parentId: parentId || null, scopes }
+  return { ...base, ...fields, parentId: parentId || null, scopes }
 }
 
 /** 找会场 in the form of a meeting, using its current values, saved or not. */

@@ -20,14 +20,14 @@ export function PeopleGrid({ finder, day, words }: { finder: Finder; day: Finder
     const rows = finder.classes.map(({ people, required, slot }) => ({
       people,
       required,
-      taken: Array.from(slot, (index) => slots[index]).flatMap((one) =>
-        one && one.from < to && one.to > from
+      taken: Array.from(slot, (index) => slots[index]).flatMap((busy) =>
+        busy && busy.from < to && busy.to > from
           ? [
               {
-                id: `${one.id}${one.from}`,
-                from: one.from,
-                to: one.to,
-                title: one.meeting?.title ?? one.outsideTitle ?? "",
+                id: `${busy.id}${busy.from}`,
+                from: busy.from,
+                to: busy.to,
+                title: busy.meeting?.title ?? busy.outsideTitle ?? "",
               },
             ]
           : [],
@@ -36,7 +36,7 @@ export function PeopleGrid({ finder, day, words }: { finder: Finder; day: Finder
     return rows.filter((row) => row.taken.length > 0).sort((a, b) => b.people.length - a.people.length)
   }, [finder, slots, from, to])
   const free =
-    finder.classes.reduce((sum, one) => sum + one.people.length, 0) -
+    finder.classes.reduce((sum, peopleClass) => sum + peopleClass.people.length, 0) -
     lines.reduce((sum, row) => sum + row.people.length, 0)
   const part = (minutes: number): string => `${(100 * (Math.min(Math.max(minutes, from), to) - from)) / (to - from)}%`
   const width = (a: number, b: number): string => `${(100 * (Math.min(b, to) - Math.max(a, from))) / (to - from)}%`
@@ -65,17 +65,17 @@ export function PeopleGrid({ finder, day, words }: { finder: Finder; day: Finder
                     {row.required === 0 ? <span className="text-ink-2"> {t("optional")}</span> : null}
                   </span>
                   <span className="relative block h-6 flex-1 bg-paper">
-                    {row.taken.map((one) => (
+                    {row.taken.map((busy) => (
                       <span
-                        key={one.id}
-                        title={`${words.clock(one.from)}–${words.clock(one.to)} ${one.title || t("taken")}`}
+                        key={busy.id}
+                        title={`${words.clock(busy.from)}–${words.clock(busy.to)} ${busy.title || t("taken")}`}
                         className="absolute top-0.5 h-5 truncate rounded-sm bg-paper-3 px-1 text-[12px] text-ink leading-5"
-                        style={{ left: part(one.from), width: width(one.from, one.to) }}
+                        style={{ left: part(busy.from), width: width(busy.from, busy.to) }}
                       >
                         <span className="sr-only">
-                          {words.clock(one.from)}–{words.clock(one.to)}{" "}
+                          {words.clock(busy.from)}–{words.clock(busy.to)}{" "}
                         </span>
-                        {one.title || t("taken")}
+                        {busy.title || t("taken")}
                       </span>
                     ))}
                   </span>

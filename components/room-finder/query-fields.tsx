@@ -19,7 +19,9 @@ export function QueryFields({
   const t = useTranslations("finder.dialog")
   const layouts = useMemo(
     () =>
-      [...new Set([...rooms.flatMap((room) => room.layouts.map((one) => one.layout)), query.layout])].filter(Boolean),
+      [...new Set([...rooms.flatMap((room) => room.layouts.map((setup) => setup.layout)), query.layout])].filter(
+        Boolean,
+      ),
     [rooms, query.layout],
   )
   const things = useMemo(
@@ -59,7 +61,7 @@ export function QueryFields({
                     ...query,
                     equipment: event.target.checked
                       ? [...query.equipment, thing]
-                      : query.equipment.filter((one) => one !== thing),
+                      : query.equipment.filter((other) => other !== thing),
                   })
                 }
               />

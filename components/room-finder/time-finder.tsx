@@ -36,17 +36,17 @@ export function TimeFinder({
   const [picked, setPicked] = useState<string | null>(null)
   const asked = grades.find(({ iso }) => iso === initialDay)
   const iso = picked ?? (asked && asked.grade !== "poor" ? asked.iso : (best?.iso ?? initialDay))
-  const day = days.find((one) => one.iso === iso) ?? days[0]
+  const day = days.find((candidate) => candidate.iso === iso) ?? days[0]
   if (!day) return null
-  const mine = offers.filter((offer) => offer.from >= day.from && offer.from < day.to)
-  const stretches = stretchesOf(mine, STEP)
+  const dayOffers = offers.filter((offer) => offer.from >= day.from && offer.from < day.to)
+  const stretches = stretchesOf(dayOffers, STEP)
   const wanted = finder.ask.now?.from ?? day.from
   const first = [...stretches].sort(
     (a, b) =>
       GRADES.indexOf(a.best.grade) - GRADES.indexOf(b.best.grade) ||
       Math.abs(a.from - wanted) - Math.abs(b.from - wanted),
   )[0]
-  const poor = stretches.length === 0 ? mine.slice(0, POOR_SHOWN) : []
+  const poor = stretches.length === 0 ? dayOffers.slice(0, POOR_SHOWN) : []
   const whenOf = (from: number, latest: number) =>
     from === latest
       ? t("dialog.at", { from: words.clock(from), to: words.clock(from + finder.ask.minutes) })

@@ -60,16 +60,16 @@ export function DelayEffects({ run, calls }: Props & { calls: boolean }) {
         {t(late > 0 ? "endsLate" : "endsInTime", { time: run.time(end) })}
       </p>
       {run.sheet.followers
-        .filter((one, at) => at < 3 || slackOf(one, end) < 0)
-        .map((one) => {
-          const count = slackOf(one, end)
+        .filter((follower, at) => at < 3 || slackOf(follower, end) < 0)
+        .map((follower) => {
+          const count = slackOf(follower, end)
           return (
             <p
-              key={`${one.title} ${one.at}`}
+              key={`${follower.title} ${follower.at}`}
               className="m-0 flex items-center gap-2 border-line-2 border-t py-1 text-[16px]"
             >
-              <span className="min-w-0 flex-1 leading-snug">{followerName(one, t)}</span>
-              <b>{run.time(one.at * 60_000)}</b>
+              <span className="min-w-0 flex-1 leading-snug">{followerName(follower, t)}</span>
+              <b>{run.time(follower.at * 60_000)}</b>
               <Badge mark tone={count < 0 ? "seal" : count < 10 ? "amber" : "pine"}>
                 {t(count < 0 ? "short" : "spare", { count: Math.abs(count) })}
               </Badge>

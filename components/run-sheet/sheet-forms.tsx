@@ -163,7 +163,7 @@ export function CrewForm({ editing: { action, fixed, sheet, people, early } }: P
         defaultValue={sheet.chairId ?? ""}
       />
       {CREW_POSTS.map((post, at) => {
-        const own = sheet.crew.find((one) => one.post === post)
+        const own = sheet.crew.find((member) => member.post === post)
         return (
           <FieldGroup key={post} least={240} legend={live(`posts.${post}`)}>
             <input type="hidden" name={`crew.${at}.post`} value={post} />

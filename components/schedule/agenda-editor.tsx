@@ -66,7 +66,7 @@ export function AgendaEditor({
           <button
             type="button"
             aria-label={t("agenda.remove", { number: index + 1 })}
-            onClick={() => setItems((all) => all.filter((one) => one.key !== item.key))}
+            onClick={() => setItems((all) => all.filter((other) => other.key !== item.key))}
             className="h-9 rounded-md border border-line bg-white text-ink-2"
           >
             ×

@@ -54,7 +54,7 @@ export function freeHour(
 ): { from: number; to: number } {
   const nine = dayFrom + 9 * 60
   for (let from = nine; from + 60 <= dayFrom + LATE; from += 15)
-    if (!taken.some((one) => one.from < from + 60 && one.to > from)) return { from, to: from + 60 }
+    if (!taken.some((busy) => busy.from < from + 60 && busy.to > from)) return { from, to: from + 60 }
   return { from: nine, to: nine + 60 }
 }
 

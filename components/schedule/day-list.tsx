@@ -28,7 +28,7 @@ export function DayList({ scene }: { scene: Scene }) {
           </h2>
           <ul className="m-0 list-none p-0">
             {room.meetings.map((meeting) => {
-              const own = findings.filter((one) => blocksPublishing(one) && meetingsIn(one).has(meeting.id))
+              const own = findings.filter((finding) => blocksPublishing(finding) && meetingsIn(finding).has(meeting.id))
               return (
                 <li
                   key={meeting.id}

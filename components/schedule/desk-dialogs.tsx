@@ -30,7 +30,7 @@ export function DeskDialogs({
 }) {
   const { plan, words, open } = scene
   const byId = useMemo(() => new Map(plan.meetings.map((meeting) => [meeting.id, meeting])), [plan.meetings])
-  const hasChildren = ({ id }: MeetingPlan) => plan.meetings.some((one) => one.parentId === id)
+  const hasChildren = ({ id }: MeetingPlan) => plan.meetings.some((other) => other.parentId === id)
   const close = () => open(null)
   if (opened?.what === "form")
     return (

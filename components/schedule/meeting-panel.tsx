@@ -54,7 +54,7 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
 function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const t = useTranslations("schedule.meeting")
   const people = resolveNumbers(meeting.scopes, scene.words.prepared.roster).length
-  const isHeading = scene.plan.meetings.some((one) => one.parentId === meeting.id)
+  const isHeading = scene.plan.meetings.some((other) => other.parentId === meeting.id)
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],
     [t("room"), scene.roomName(meeting.roomId)],

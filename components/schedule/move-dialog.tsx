@@ -56,11 +56,11 @@ export function MoveDialog({
     const b = toMinutes(end)
     return { meetingId: meeting.id, roomId: roomId || null, from: a, to: b <= a ? b + 24 * 60 : b }
   }, [day, from, to, roomId, zone, meeting.id])
-  const held = useMemo(
+  const inHand = useMemo(
     () => wanted && { meeting, grip: "move" as const, by: "keys" as const, spot: wanted },
     [wanted, meeting],
   )
-  const findings = held ? scene.judgement.findings(held) : []
+  const findings = inHand ? scene.judgement.findings(inHand) : []
   const bad = findings.some(blocksPublishing)
   const ask = wanted ? { eventId: meeting.eventId, revision: seen, family, ...wanted } : null
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
@@ -107,7 +107,7 @@ export function MoveDialog({
         />
         <TextField type="time" label={t("form.from")} value={from} onChange={(event) => setFrom(event.target.value)} />
         <TextField type="time" label={t("form.to")} value={to} onChange={(event) => setTo(event.target.value)} />
-        <RoomChoice scene={scene} held={held} value={roomId} onChange={setRoomId} />
+        <RoomChoice scene={scene} held={inHand} value={roomId} onChange={setRoomId} />
         {hasChildren ? (
           <CheckField
             className="col-span-2 sm:col-span-4"

@@ -34,17 +34,17 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
   const decision = useAction(approval.actions.confirm, { done: t("decided"), onDone: () => setNote("") })
   const { plan } = scene
   const state = confirmationLack(meeting, plan.confirmations ?? []) ?? "confirmed"
-  const said = approval.said[meeting.id] ?? NOBODY
-  const was = plan.confirmations?.find((one) => one.meetingId === meeting.id)
+  const record = approval.said[meeting.id] ?? NOBODY
+  const was = plan.confirmations?.find((confirmation) => confirmation.meetingId === meeting.id)
   const start = was && fromMinutes(was.from)
   const place = start
     ? `${dayLabel(start, plan.zone, locale)} ${timeOf(start, plan.zone)} ${scene.roomName(was.roomId)}`
     : ""
-  const time = said.decidedAt === null ? "" : momentLabel(new Date(said.decidedAt), plan.zone, locale)
+  const time = record.decidedAt === null ? "" : momentLabel(new Date(record.decidedAt), plan.zone, locale)
   const decides = approval.decidesIn.includes(meeting.roomId ?? "")
   const asks = scene.editable && state !== "confirmed" && state !== "requested"
-  const one = { eventId: meeting.eventId, meetingId: meeting.id }
-  const decide = (approve: boolean) => void decision.run({ ...one, revision: meeting.revision, approve, note })
+  const target = { eventId: meeting.eventId, meetingId: meeting.id }
+  const decide = (approve: boolean) => void decision.run({ ...target, revision: meeting.revision, approve, note })
   return (
     <section className="mt-4 border-line-2 border-t pt-3" data-room-yes={state}>
       <h3 className="m-0 mb-1 font-semibold text-[15px]">{t("title")}</h3>
@@ -52,15 +52,15 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
         <span aria-hidden className={state === "confirmed" ? "text-pine" : "text-seal"}>
           {MARKS[state]}
         </span>{" "}
-        {t("state", { state, name: said.decidedByName, asker: said.askedByName, time, place })}
+        {t("state", { state, name: record.decidedByName, asker: record.askedByName, time, place })}
       </p>
-      {said.note !== "" && (state === "confirmed" || state === "declined") ? (
-        <p className="m-0 text-[14px] text-ink-2">{t("note", { note: said.note })}</p>
+      {record.note !== "" && (state === "confirmed" || state === "declined") ? (
+        <p className="m-0 text-[14px] text-ink-2">{t("note", { note: record.note })}</p>
       ) : null}
       {asks || decides ? (
         <div className="mt-2 flex flex-wrap items-end gap-2">
           {asks ? (
-            <Button tone={decides ? undefined : "primary"} busy={ask.busy} onClick={() => ask.run(one)}>
+            <Button tone={decides ? undefined : "primary"} busy={ask.busy} onClick={() => ask.run(target)}>
               {t(state === "none" ? "ask" : "askAgain")}
             </Button>
           ) : null}

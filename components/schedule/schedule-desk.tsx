@@ -99,30 +99,30 @@ export function ScheduleDesk({
         ? { what: "panel", meetingId }
         : null,
   )
-  const [said, say] = useState("")
+  const [announcement, say] = useState("")
   const [hand] = useState(makeHand)
-  const told = useMemo(() => JSON.parse(planText) as ConflictPlan, [planText])
+  const loaded = useMemo(() => JSON.parse(planText) as ConflictPlan, [planText])
   const foundBefore = useMemo(() => JSON.parse(findingsText) as readonly Finding[], [findingsText])
   const narrow = useNarrow(guessed)
-  const steps = useSteps({ eventId, meetings: told.meetings, actions, undoable: state.undoable, open })
+  const steps = useSteps({ eventId, meetings: loaded.meetings, actions, undoable: state.undoable, open })
   const live = useLive(eventId, state, steps, hand)
 
   const plan = useMemo<ConflictPlan>(
-    () => (steps.meetings === told.meetings ? told : { ...told, meetings: steps.meetings }),
-    [told, steps.meetings],
+    () => (steps.meetings === loaded.meetings ? loaded : { ...loaded, meetings: steps.meetings }),
+    [loaded, steps.meetings],
   )
   const planWords = usePlanWords(plan)
   const { prepared } = planWords.words
   const judgement = useMemo(() => judgementOf(prepared, state.bound), [prepared, state.bound])
   // Until the server answers, the same engine computes the findings after own steps here.
   const findings = useMemo(() => {
-    if (plan === told) return foundBefore
-    const passed = new Set(waived.map((one) => one.finding.key))
+    if (plan === loaded) return foundBefore
+    const passed = new Set(waived.map((waiver) => waiver.finding.key))
     return findConflicts(plan, prepared).filter((finding) => !passed.has(finding.key))
-  }, [plan, told, foundBefore, waived, prepared])
+  }, [plan, loaded, foundBefore, waived, prepared])
 
   const today = useMemo(
-    () => days.find((one) => one.iso === day) ?? days[0] ?? { iso: day, label: day, from: 0, to: 0 },
+    () => days.find((candidate) => candidate.iso === day) ?? days[0] ?? { iso: day, label: day, from: 0, to: 0 },
     [days, day],
   )
   const show = (iso: string, next: View) => {
@@ -167,7 +167,7 @@ export function ScheduleDesk({
         <DeskView view={view} scene={scene} />
         <Tray scene={scene} />
       </div>
-      <HandWords scene={scene} news={said} />
+      <HandWords scene={scene} news={announcement} />
       <HandCard scene={scene} />
       <FindingsPanel
         eventId={eventId}

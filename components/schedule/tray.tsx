@@ -13,10 +13,10 @@ import type { Scene } from "./scene"
  */
 export function Tray({ scene }: { scene: Scene }) {
   const t = useTranslations("board")
-  const held = useHand(scene.hand)
+  const inHand = useHand(scene.hand)
   const meetings = waiting(scene.plan.meetings)
-  const over = held !== null && held.meeting.from !== null && held.spot.from === null
-  const open = held !== null && held.meeting.from !== null
+  const over = inHand !== null && inHand.meeting.from !== null && inHand.spot.from === null
+  const open = inHand !== null && inHand.meeting.from !== null
   if (meetings.length === 0 && !scene.editable) return null
   return (
     <section

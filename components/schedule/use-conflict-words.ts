@@ -22,16 +22,16 @@ export function useConflictWords(plan: ConflictPlan): ConflictWords {
   return useMemo(() => {
     const prepared = prepare(plan)
     // Cached, because a finding is shown in several places.
-    const told = new WeakMap<Finding, string>()
+    const sentences = new WeakMap<Finding, string>()
     const say = (sentence: Sentence): string => sentenceText(t, sentence, { locale, zone: plan.zone })
     const tell = (finding: Finding): string => {
       const sentence = say(findingSentence(finding, prepared))
-      told.set(finding, sentence)
+      sentences.set(finding, sentence)
       return sentence
     }
     return {
       prepared,
-      finding: (finding) => told.get(finding) ?? tell(finding),
+      finding: (finding) => sentences.get(finding) ?? tell(finding),
       alternative: (alternative) => say(alternativeSentence(alternative, prepared)),
     }
   }, [plan, locale, t])

@@ -39,10 +39,13 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     tell(t(spot.from === null ? "shelved" : "moved", { title: meeting.title }), "done", undo)
     return true
   }
-  const putDown = (held: Hand): void => {
-    const { meeting, spot } = held
-    const above = plan.meetings.some((one) => one.parentId === meeting.id && one.from !== null && !one.cancelled)
-    const quiet = !above && affectsNobody(judgement.touches(held)) && !judgement.findings(held).some(blocksPublishing)
+  const putDown = (inHand: Hand): void => {
+    const { meeting, spot } = inHand
+    const above = plan.meetings.some(
+      (other) => other.parentId === meeting.id && other.from !== null && !other.cancelled,
+    )
+    const quiet =
+      !above && affectsNobody(judgement.touches(inHand)) && !judgement.findings(inHand).some(blocksPublishing)
     const { from, to, roomId } = spot
     if (quiet) void save(meeting, spot, false, meeting.revision)
     else if (from === null || to === null) open({ what: "shelve", meetingId: meeting.id })
@@ -79,7 +82,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     const now = () => latest.current.acts
     const letGo = [attachPointer(root.current, hand, ground, now), attachKeys(root.current, hand, ground, now)]
     return () => {
-      for (const one of letGo) one()
+      for (const release of letGo) release()
     }
   }, [hand])
   return { root, putDown, save }

@@ -35,9 +35,9 @@ const TOGETHER = 4
  * one.
  */
 export function columnOf(meetings: readonly MeetingPlan[], day: BoardDay): WeekColumn {
-  const mine = ofDay(meetings, day.from, day.to)
+  const dayMeetings = ofDay(meetings, day.from, day.to)
   const bundles = new Map<string, ScheduledMeeting[]>()
-  for (const meeting of mine) {
+  for (const meeting of dayMeetings) {
     if (meeting.parentId === null) continue
     const key = `${meeting.parentId} ${meeting.from} ${meeting.to}`
     bundles.set(key, [...(bundles.get(key) ?? []), meeting])
@@ -49,7 +49,7 @@ export function columnOf(meetings: readonly MeetingPlan[], day: BoardDay): WeekC
     bundleOf.set(first.id, { key, parentId: first.parentId ?? "", from: first.from, to: first.to, meetings: list })
   }
   const hidden = new Set([...bundleOf.values()].flatMap((bundle) => bundle.meetings.slice(1).map(({ id }) => id)))
-  const shown = mine.filter((meeting) => !hidden.has(meeting.id)).sort((a, b) => a.from - b.from || a.to - b.to)
+  const shown = dayMeetings.filter((meeting) => !hidden.has(meeting.id)).sort((a, b) => a.from - b.from || a.to - b.to)
   // Overlapping meetings share the width. Others use all of it.
   const clusters: ScheduledMeeting[][] = []
   let until = Number.NEGATIVE_INFINITY
@@ -60,7 +60,7 @@ export function columnOf(meetings: readonly MeetingPlan[], day: BoardDay): WeekC
   }
   const blocks = clusters.flatMap((cluster) => {
     const { blocks: laned, lanes } = lanesOf(cluster)
-    return laned.map((one) => ({ ...one, lanes, bundle: bundleOf.get(one.meeting.id) ?? null }))
+    return laned.map((tile) => ({ ...tile, lanes, bundle: bundleOf.get(tile.meeting.id) ?? null }))
   })
   return { day, blocks }
 }

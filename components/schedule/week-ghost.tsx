@@ -10,11 +10,11 @@ import type { Hours } from "./week-geometry"
 
 /** The preview of a dragged meeting on this day; empty when it is over another day. */
 export function WeekGhost({ scene, day, hours, scale }: { scene: Scene; day: BoardDay; hours: Hours; scale: number }) {
-  const held = useHand(scene.hand)
-  if (!held || !isTimed(held.spot)) return null
-  const { from, to } = held.spot
+  const inHand = useHand(scene.hand)
+  if (!inHand || !isTimed(inHand.spot)) return null
+  const { from, to } = inHand.spot
   if (from >= day.to || to <= day.from) return null
-  const bad = scene.judgement.findings(held).some(blocksPublishing)
+  const bad = scene.judgement.findings(inHand).some(blocksPublishing)
   const top = Math.max(from - day.from, hours.from)
   const bottom = Math.min(to - day.from, hours.to)
   return (
@@ -32,7 +32,7 @@ export function WeekGhost({ scene, day, hours, scale }: { scene: Scene; day: Boa
         pointerEvents: "none",
       }}
     >
-      <span className="block truncate font-medium">{held.meeting.title}</span>
+      <span className="block truncate font-medium">{inHand.meeting.title}</span>
       {scene.timeAt(from)}–{scene.timeAt(to)}
     </div>
   )

@@ -21,10 +21,10 @@ type Open = { constraint: Constraint; number: number | null } | null
  * Adds or replaces a requirement. A new one whose id has been taken gets another id. One that has been deleted in the
  * meantime is added again.
  */
-function withOne(list: readonly Constraint[], one: Constraint, isNew: boolean): Constraint[] {
-  const known = list.some(({ id }) => id === one.id)
-  if (known && !isNew) return list.map((other) => (other.id === one.id ? one : other))
-  return [...list, known ? { ...one, id: freeId(one.kind, list) } : one]
+function withOne(list: readonly Constraint[], constraint: Constraint, isNew: boolean): Constraint[] {
+  const known = list.some(({ id }) => id === constraint.id)
+  if (known && !isNew) return list.map((other) => (other.id === constraint.id ? constraint : other))
+  return [...list, known ? { ...constraint, id: freeId(constraint.kind, list) } : constraint]
 }
 
 function freeId(kind: ConstraintKind, list: readonly Constraint[]): string {
@@ -107,10 +107,10 @@ export function ConstraintBoard({
                 mayEdit={mayEdit}
                 busy={busy}
                 onSwitch={(active) =>
-                  keep(constraints.map((one) => (one.id === constraint.id ? { ...one, active } : one)))
+                  keep(constraints.map((other) => (other.id === constraint.id ? { ...other, active } : other)))
                 }
                 onEdit={() => setOpen({ constraint, number: index + 1 })}
-                onRemove={() => keep(constraints.filter((one) => one.id !== constraint.id))}
+                onRemove={() => keep(constraints.filter((other) => other.id !== constraint.id))}
               />
             ))}
           </ol>
@@ -124,7 +124,7 @@ export function ConstraintBoard({
           number={open.number}
           busy={busy}
           onClose={() => setOpen(null)}
-          onSave={(one) => keep(withOne(constraints, one, open.number === null))}
+          onSave={(saved) => keep(withOne(constraints, saved, open.number === null))}
         />
       ) : null}
     </div>

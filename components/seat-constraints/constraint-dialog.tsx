@@ -55,9 +55,9 @@ export function ConstraintDialog({
             value={strengthOf(value.weight)}
             onChange={(event) => setValue({ ...value, weight: STRENGTHS[event.target.value as Strength] ?? "hard" })}
           >
-            {(Object.keys(STRENGTHS) as Strength[]).map((one) => (
-              <option key={one} value={one}>
-                {t(`strength.${one}`)}
+            {(Object.keys(STRENGTHS) as Strength[]).map((choice) => (
+              <option key={choice} value={choice}>
+                {t(`strength.${choice}`)}
               </option>
             ))}
           </SelectField>

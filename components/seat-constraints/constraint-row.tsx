@@ -94,7 +94,7 @@ function Verdict({
       </p>
     )
   }
-  const seatOf = new Map(plan.taken.map((one) => [one.participationId, one.seatId]))
+  const seatOf = new Map(plan.taken.map((taken) => [taken.participationId, taken.seatId]))
   const byPerson = verdict.participationIds.length > 0
   const places: Place[] = byPerson
     ? verdict.participationIds.map((id) => {

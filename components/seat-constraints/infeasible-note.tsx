@@ -13,8 +13,8 @@ export function InfeasibleNote({
   const { t, fact, name, sentence } = useConstraintWords(plan)
   const { infeasible, constraints } = plan
   if (!infeasible) return null
-  const lines = constraints.flatMap((one, index) =>
-    infeasible.constraintIds.includes(one.id) ? [{ number: index + 1, text: sentence(one) }] : [],
+  const lines = constraints.flatMap((constraint, index) =>
+    infeasible.constraintIds.includes(constraint.id) ? [{ number: index + 1, text: sentence(constraint) }] : [],
   )
   const locks = infeasible.lockedIds.map((id) => t("impossible.lock", { name: name(id) }))
   const what = [...lines.map(({ number }) => t("numbered", { number })), ...locks].join(t("comma"))

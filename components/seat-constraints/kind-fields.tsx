@@ -45,13 +45,13 @@ export function KindFields({ plan, value, onChange }: Props) {
             label={t("form.target")}
             value={value.target}
             onChange={(event) => {
-              const target = targets.find((one) => one === event.target.value)
+              const target = targets.find((candidate) => candidate === event.target.value)
               if (target) onChange({ ...value, target })
             }}
           >
-            {targets.map((one) => (
-              <option key={one} value={one}>
-                {t(`form.targets.${one}`)}
+            {targets.map((target) => (
+              <option key={target} value={target}>
+                {t(`form.targets.${target}`)}
               </option>
             ))}
           </SelectField>

@@ -34,7 +34,7 @@ export function PeoplePick({
           .map((person) => ({ id: person.id, text: person.shownName, aside: person.groupName || person.unit }))
       }
       onAdd={(id) => onChange([...value, id])}
-      onRemove={(id) => onChange(value.filter((one) => one !== id))}
+      onRemove={(id) => onChange(value.filter((other) => other !== id))}
     />
   )
 }

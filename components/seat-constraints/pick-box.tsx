@@ -30,8 +30,8 @@ export function PickBox({
   const [query, setQuery] = useState("")
   const [at, setAt] = useState(0)
   const wanted = query.trim()
-  const taken = new Set(chosen.map((one) => one.id))
-  const found = wanted === "" ? [] : find(wanted).filter((one) => !taken.has(one.id))
+  const taken = new Set(chosen.map((pick) => pick.id))
+  const found = wanted === "" ? [] : find(wanted).filter((match) => !taken.has(match.id))
   const choose = (choice: Choice | undefined) => {
     if (!choice) return
     onAdd(choice.id)
@@ -54,14 +54,14 @@ export function PickBox({
       </label>
       {chosen.length > 0 ? (
         <ul className="m-0 mb-1.5 flex list-none flex-wrap gap-1.5 p-0">
-          {chosen.map((one) => (
-            <li key={one.id} className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]">
-              <span className="pl-2">{one.text}</span>
+          {chosen.map((pick) => (
+            <li key={pick.id} className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]">
+              <span className="pl-2">{pick.text}</span>
               <button
                 type="button"
-                aria-label={takeOut(one.text)}
+                aria-label={takeOut(pick.text)}
                 className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-seal"
-                onClick={() => onRemove(one.id)}
+                onClick={() => onRemove(pick.id)}
               >
                 ×
               </button>

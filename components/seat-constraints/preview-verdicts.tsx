@@ -24,10 +24,10 @@ type Words = Pick<ConstraintsDto, "people" | "groups" | "seats" | "tables" | "co
  */
 export function PreviewVerdicts({ plan, broken }: { plan: Words; broken: readonly BrokenAhead[] }) {
   const { t, name, sentence, listed } = useConstraintWords(plan)
-  if (!plan.constraints.some((one) => one.active)) return null
+  if (!plan.constraints.some((constraint) => constraint.active)) return null
   if (broken.length === 0) return <p className="mt-3 mb-0 text-pine">✓ {t("ahead.allKept")}</p>
   const numbered = plan.constraints.flatMap((constraint, index) => {
-    const found = broken.find((one) => one.constraintId === constraint.id)
+    const found = broken.find((verdict) => verdict.constraintId === constraint.id)
     return found
       ? [{ ...found, number: index + 1, text: sentence(constraint), strength: strengthOf(constraint.weight) }]
       : []

@@ -23,22 +23,22 @@ export const TEMPLATES: { readonly [K in ConstraintKind]: Omit<Extract<Constrain
 export const OFFERED = Object.keys(TEMPLATES) as ConstraintKind[]
 
 /** True when the requirement has people and seats selected as needed. */
-export function isComplete(one: Constraint): boolean {
+export function isComplete(constraint: Constraint): boolean {
   const someone = (who: (typeof TEMPLATES)["zone"]["who"]): boolean =>
     Object.values(who).some((list) => list.length > 0)
   const somewhere = (where: (typeof TEMPLATES)["zone"]["where"]): boolean =>
     Object.values(where).some((list) => list.length > 0)
-  switch (one.kind) {
+  switch (constraint.kind) {
     case "zone":
     case "keepOut":
-      return someone(one.who) && somewhere(one.where)
+      return someone(constraint.who) && somewhere(constraint.where)
     case "near":
-      return someone(one.who)
+      return someone(constraint.who)
     case "together":
     case "apart":
-      return one.people.length > 1
+      return constraint.people.length > 1
     case "tellers":
-      return one.people.length > 0
+      return constraint.people.length > 0
     default:
       return true
   }

@@ -28,8 +28,8 @@ export function TickList<T extends string>({
             onChange={(event) =>
               onChange(
                 options
-                  .map((one) => one.value)
-                  .filter((one) => (one === option.value ? event.target.checked : value.includes(one))),
+                  .map((choice) => choice.value)
+                  .filter((id) => (id === option.value ? event.target.checked : value.includes(id))),
               )
             }
           />

@@ -40,9 +40,9 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
     ids.length === 0 ? t("everyDelegation") : listed(ids.map((id) => groupOf().get(id) ?? t("gone")))
   const who = (meant: Who): string => {
     const all = [
-      ...meant.categories.map((one) => t("all", { what: categories(one) })),
+      ...meant.categories.map((category) => t("all", { what: categories(category) })),
       ...meant.groups.map((id) => groupOf().get(id) ?? t("gone")),
-      ...meant.traits.map((one) => t(`traits.${one}`)),
+      ...meant.traits.map((trait) => t(`traits.${trait}`)),
       ...meant.people.map(name),
     ]
     return all.length === 0 ? t("nobody") : listed(all)
@@ -70,30 +70,30 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
     return found ? seatWords(venues, found) : t("gone")
   }
 
-  const sentence = (one: Constraint): string => {
-    switch (one.kind) {
+  const sentence = (constraint: Constraint): string => {
+    switch (constraint.kind) {
       case "zone":
       case "keepOut":
-        return t(`sentences.${one.kind}`, { who: who(one.who), where: where(one.where) })
+        return t(`sentences.${constraint.kind}`, { who: who(constraint.who), where: where(constraint.where) })
       case "near":
-        return t("sentences.near", { who: who(one.who), target: one.target, within: one.within })
+        return t("sentences.near", { who: who(constraint.who), target: constraint.target, within: constraint.within })
       case "together":
-        return t("sentences.together", { people: people(one.people) })
+        return t("sentences.together", { people: people(constraint.people) })
       case "apart":
-        return t("sentences.apart", { people: people(one.people), distance: one.distance })
+        return t("sentences.apart", { people: people(constraint.people), distance: constraint.distance })
       case "reserve":
-        return t("sentences.reserve", { groups: groups(one.groups), seats: one.seats })
+        return t("sentences.reserve", { groups: groups(constraint.groups), seats: constraint.seats })
       case "contiguous":
       case "headsInFront":
-        return t(`sentences.${one.kind}`, { groups: groups(one.groups) })
+        return t(`sentences.${constraint.kind}`, { groups: groups(constraint.groups) })
       case "tellers":
         return t("sentences.tellers", {
-          people: people(one.people),
-          candidates: one.candidates.length,
-          within: one.within,
+          people: people(constraint.people),
+          candidates: constraint.candidates.length,
+          within: constraint.within,
         })
       default:
-        return t(`sentences.${one.kind}`)
+        return t(`sentences.${constraint.kind}`)
     }
   }
 

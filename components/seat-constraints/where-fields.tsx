@@ -47,7 +47,7 @@ export function WhereFields({ plan, value, onChange }: Props) {
           findSeats(plan.seats, query, SHOWN).map((seat) => ({ id: seat.id, text: words.seat(seat.id), aside: "" }))
         }
         onAdd={(id) => onChange({ ...value, seats: [...value.seats, id] })}
-        onRemove={(id) => onChange({ ...value, seats: value.seats.filter((one) => one !== id) })}
+        onRemove={(id) => onChange({ ...value, seats: value.seats.filter((seat) => seat !== id) })}
       />
     </fieldset>
   )
@@ -73,15 +73,15 @@ function RowFields({ plan, areas, value, onChange }: Props & { areas: readonly (
   ))
   const addRows = () => {
     const next = { area: rows.area, from: Math.min(rows.from, rows.to), to: Math.max(rows.from, rows.to) }
-    onChange({ ...value, rows: [...value.rows.filter((one) => JSON.stringify(one) !== JSON.stringify(next)), next] })
+    onChange({ ...value, rows: [...value.rows.filter((row) => JSON.stringify(row) !== JSON.stringify(next)), next] })
   }
   return (
     <fieldset className="m-0 min-w-0 border-0 p-0">
       <legend className="mb-1 text-[14px] text-ink-2">{t("form.rows")}</legend>
       {value.rows.length > 0 ? (
         <ul className="m-0 mb-1.5 flex list-none flex-wrap gap-1.5 p-0">
-          {value.rows.map((one) => {
-            const text = words.where({ areas: [], rows: [one], seats: [], tables: [] })
+          {value.rows.map((row) => {
+            const text = words.where({ areas: [], rows: [row], seats: [], tables: [] })
             return (
               <li key={text} className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]">
                 <span className="pl-2">{text}</span>
@@ -89,7 +89,7 @@ function RowFields({ plan, areas, value, onChange }: Props & { areas: readonly (
                   type="button"
                   aria-label={t("form.takeOut", { what: text })}
                   className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-seal"
-                  onClick={() => onChange({ ...value, rows: value.rows.filter((other) => other !== one) })}
+                  onClick={() => onChange({ ...value, rows: value.rows.filter((other) => other !== row) })}
                 >
                   ×
                 </button>

@@ -31,7 +31,7 @@ export function WhoFields({
       />
       <TickList
         legend={t("form.categories")}
-        options={CATEGORIES.map((one) => ({ value: one, label: category(one) }))}
+        options={CATEGORIES.map((code) => ({ value: code, label: category(code) }))}
         value={value.categories}
         onChange={(categories) => onChange({ ...value, categories })}
       />
@@ -43,7 +43,7 @@ export function WhoFields({
       />
       <TickList
         legend={t("form.traits")}
-        options={TRAITS.map((one) => ({ value: one, label: t(`traits.${one}`) }))}
+        options={TRAITS.map((trait) => ({ value: trait, label: t(`traits.${trait}`) }))}
         value={value.traits}
         onChange={(traits) => onChange({ ...value, traits })}
       />

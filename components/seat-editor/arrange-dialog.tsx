@@ -89,9 +89,9 @@ export function ArrangeDialog({
               </ul>
               {preview.notes.length > 0 ? (
                 <ul className="mt-3 mb-0 list-disc space-y-1 pl-4 text-ink-2">
-                  {preview.notes.map((one, index) => (
+                  {preview.notes.map((remark, index) => (
                     // biome-ignore lint/suspicious/noArrayIndexKey: notes have no identity of their own
-                    <li key={index}>{note(one)}</li>
+                    <li key={index}>{note(remark)}</li>
                   ))}
                 </ul>
               ) : null}

@@ -8,7 +8,8 @@ import { DELEGATION_ORDERS, ROSTRUM_MODES, type SeatingSettings } from "@/lib/se
 import { useSeatingWords } from "./use-words"
 
 const BEHIND = ["rank", "stroke"] as const
-const oneOf = <T extends string>(all: readonly T[], text: string): T | undefined => all.find((one) => one === text)
+const oneOf = <T extends string>(all: readonly T[], text: string): T | undefined =>
+  all.find((choice) => choice === text)
 
 /** The settings of one plan. Local customs are in the event's settings. */
 export function ArrangeFields({
@@ -34,9 +35,9 @@ export function ArrangeFields({
         if (chosen !== undefined) set({ [key]: chosen })
       }}
     >
-      {all.map((one) => (
-        <option key={one} value={one}>
-          {t(`fields.${key}.${one}` as "fields.rostrum.byKind")}
+      {all.map((setting) => (
+        <option key={setting} value={setting}>
+          {t(`fields.${key}.${setting}` as "fields.rostrum.byKind")}
         </option>
       ))}
     </SelectField>
@@ -50,7 +51,7 @@ export function ArrangeFields({
         "delegationOrder",
         // Orders from the centre do not apply when delegations sit along the rows.
         DELEGATION_ORDERS.filter(
-          (one) => one !== "centreOut" || one === value.delegationOrder || value.deputyLayout === "strips",
+          (order) => order !== "centreOut" || order === value.delegationOrder || value.deputyLayout === "strips",
         ),
       )}
       <RotationFields value={value} onChange={set} />
@@ -97,8 +98,8 @@ export function ArrangeFields({
                 checked={value.upstairs.includes(category)}
                 onChange={(event) =>
                   set({
-                    upstairs: CATEGORIES.filter((one) =>
-                      one === category ? event.target.checked : value.upstairs.includes(one),
+                    upstairs: CATEGORIES.filter((candidate) =>
+                      candidate === category ? event.target.checked : value.upstairs.includes(candidate),
                     ),
                   })
                 }

@@ -81,15 +81,15 @@ export function ComparePanel({
       ) : null}
       {against && differences.length > 0 ? (
         <ul className="m-0 max-h-72 list-none overflow-auto border-line-2 border-t p-0">
-          {(all ? differences : differences.slice(0, SHOWN)).map((one) => (
-            <li key={one.participationId}>
+          {(all ? differences : differences.slice(0, SHOWN)).map((difference) => (
+            <li key={difference.participationId}>
               <button
                 type="button"
-                onClick={() => onPerson(one.participationId)}
+                onClick={() => onPerson(difference.participationId)}
                 className="flex min-h-8 w-full flex-wrap items-baseline gap-x-2 border-0 border-line-2 border-b bg-transparent px-4 py-1 text-left text-[14px] hover:bg-paper-2"
               >
-                <b className="font-medium">{people.get(one.participationId)?.shownName ?? t("compare.gone")}</b>
-                <span className="text-ink-2 tabular-nums">{line(one)}</span>
+                <b className="font-medium">{people.get(difference.participationId)?.shownName ?? t("compare.gone")}</b>
+                <span className="text-ink-2 tabular-nums">{line(difference)}</span>
               </button>
             </li>
           ))}

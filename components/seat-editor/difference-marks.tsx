@@ -24,13 +24,13 @@ export const DifferenceMarks = memo(function DifferenceMarks({
 }) {
   const few = differences.length <= ARROWS
   const chosen = useHandState(store, (hand) => (few ? null : hand.chosen))
-  return differences.map((one) => (
+  return differences.map((difference) => (
     <Shift
-      key={one.participationId}
-      one={one}
+      key={difference.participationId}
+      one={difference}
       known={known}
       line={(pixels) => pixels * unit}
-      arrow={few || (chosen?.has(one.after ?? "") ?? false)}
+      arrow={few || (chosen?.has(difference.after ?? "") ?? false)}
     />
   ))
 })

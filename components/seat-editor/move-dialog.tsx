@@ -32,13 +32,14 @@ export function MoveDialog({
 }) {
   const words = useSeatingWords()
   const { t } = words
-  const here = seats.find((one) => one.participationId === person.id)
-  const at = geometry.seats.find((seat) => seat.id === here?.seatId) ?? geometry.seats.find((seat) => seat.area === "0")
+  const current = seats.find((seat) => seat.participationId === person.id)
+  const at =
+    geometry.seats.find((seat) => seat.id === current?.seatId) ?? geometry.seats.find((seat) => seat.area === "0")
   const [row, setRow] = useState(`${at?.area ?? "0"}/${at?.rowIndex ?? 0}`)
   const [chosen, setChosen] = useState("")
   const rows = new Map(geometry.seats.map((seat) => [`${seat.area}/${seat.rowIndex}`, seat]))
   const inRow = geometry.seats.filter((seat) => `${seat.area}/${seat.rowIndex}` === row && !seat.blocked)
-  const taken = new Map(seats.map((one) => [one.seatId, one]))
+  const taken = new Map(seats.map((seat) => [seat.seatId, seat]))
   const verdict = chosen === "" ? null : judge(ids, chosen)
   const gives = verdict?.moves.some((move) => !ids.includes(move.participationId)) ?? false
   return (
@@ -46,7 +47,7 @@ export function MoveDialog({
       open
       onClose={onClose}
       title={t("move.title", { name: person.shownName, count: ids.length })}
-      lead={here ? t("move.from", { seat: words.seat(at) }) : t("move.fromTray")}
+      lead={current ? t("move.from", { seat: words.seat(at) }) : t("move.fromTray")}
       footer={
         <>
           <Button onClick={onClose}>{t("cancel")}</Button>
@@ -78,7 +79,7 @@ export function MoveDialog({
           {inRow.map((seat) => {
             const name = people.get(taken.get(seat.id)?.participationId ?? "")?.shownName
             return (
-              <option key={seat.id} value={seat.id} disabled={seat.id === here?.seatId}>
+              <option key={seat.id} value={seat.id} disabled={seat.id === current?.seatId}>
                 {name ? t("move.seatTaken", { label: seat.label, name }) : t("move.seatFree", { label: seat.label })}
               </option>
             )

@@ -134,10 +134,12 @@ export function SeatCanvas(props: Props) {
     const point = pointAt(event.clientX, event.clientY)
     const mark =
       point &&
-      drawn.rowMarks.find((one) => Math.abs(one.x - point.x) < ROW_MARK && Math.abs(one.y - point.y) < ROW_MARK)
+      drawn.rowMarks.find(
+        (candidate) => Math.abs(candidate.x - point.x) < ROW_MARK && Math.abs(candidate.y - point.y) < ROW_MARK,
+      )
     if (mark)
       props.onRow(
-        drawn.seats.filter((one) => one.area === mark.area && one.rowLabel === mark.label),
+        drawn.seats.filter((rowSeat) => rowSeat.area === mark.area && rowSeat.rowLabel === mark.label),
         adding,
       )
   }

@@ -45,7 +45,7 @@ export function SeatEditor(props: SeatEditorProps) {
   const side = useRef<HTMLDivElement>(null)
   const root = useRef<HTMLDivElement>(null)
   const router = useRouter()
-  const here = usePathname()
+  const path = usePathname()
 
   const hand = useHand({ index, judge, people, mayEdit, make: steps.make })
   const drag = useDrag(canvas, hand, judge)
@@ -74,7 +74,7 @@ export function SeatEditor(props: SeatEditorProps) {
           onGroup={group.carry}
           // Round tables are arranged on a separate page, which handles hosts and diets.
           onArrange={() =>
-            isRoundHall(plan.geometry) ? router.push(`${here}/tables`) : setDialog({ kind: "arrange" })
+            isRoundHall(plan.geometry) ? router.push(`${path}/tables`) : setDialog({ kind: "arrange" })
           }
           open={setDialog}
         />

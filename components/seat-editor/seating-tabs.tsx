@@ -26,7 +26,7 @@ export function SeatingTabs({
   hasTables: boolean
 }) {
   const t = useTranslations("seating")
-  const here = usePathname()
+  const path = usePathname()
   const base = `/events/${eventId}/seating/${meetingId}`
   const tabs = TABS.filter(({ only }) => only !== "tables" || hasTables)
   if (tabs.length < 2) return null
@@ -35,7 +35,7 @@ export function SeatingTabs({
       label={t("tabs.label")}
       tabs={tabs.map(({ segment, label }) => {
         const href = segment === "" ? base : `${base}/${segment}`
-        return { href, label: t(`tabs.${label}`), here: here === href }
+        return { href, label: t(`tabs.${label}`), here: path === href }
       })}
     />
   )

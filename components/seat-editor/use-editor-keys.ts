@@ -16,8 +16,8 @@ export function useEditorKeys(root: RefObject<HTMLElement | null>, commands: Com
       // A key that is held down takes back one step, not all.
       if (event.defaultPrevented || (event.repeat && (event.ctrlKey || event.metaKey)) || !(target instanceof Element))
         return
-      const here = target === document.body || root.current?.contains(target)
-      if (!here || target.closest("input, textarea, select, [role=dialog], [role=menu]")) return
+      const inEditor = target === document.body || root.current?.contains(target)
+      if (!inEditor || target.closest("input, textarea, select, [role=dialog], [role=menu]")) return
       const control = event.ctrlKey || event.metaKey
       const key = event.key.toLowerCase()
       const { undo, redo, search, back } = latest.current

@@ -27,7 +27,7 @@ export function useGroup(
   const only = asked === "" ? null : asked
   const seatsOf = (ids: readonly string[]): string[] => ids.flatMap((id) => index.placeOf.get(id)?.seatId ?? [])
   const membersOf = (groupId: string): string[] =>
-    seats.flatMap((one) => (people.get(one.participationId)?.groupId === groupId ? [one.participationId] : []))
+    seats.flatMap((seat) => (people.get(seat.participationId)?.groupId === groupId ? [seat.participationId] : []))
   const areaOf = (id: string): string | undefined => index.seatOf.get(index.placeOf.get(id)?.seatId ?? "")?.area
 
   const choose = (chosen: string | null) => {

@@ -22,8 +22,8 @@ export function useSeatKeys({ hand, geometry, takenBy, isLocked, mayEdit, canvas
   const meant = (seat: Seat): string[] => {
     const ids = hand.chosenIds()
     if (ids.length > 1) return ids
-    const here = takenBy(seat.id)
-    return here === undefined ? [] : [here]
+    const occupant = takenBy(seat.id)
+    return occupant === undefined ? [] : [occupant]
   }
   const rowOf = (seat: Seat): Seat[] =>
     geometry.seats.filter((other) => other.area === seat.area && other.rowIndex === seat.rowIndex)
@@ -58,7 +58,7 @@ export function useSeatKeys({ hand, geometry, takenBy, isLocked, mayEdit, canvas
     const control = event.ctrlKey || event.metaKey
     if (control && key === "a") {
       hand.choose(
-        rowOf(seat).map((one) => one.id),
+        rowOf(seat).map((rowSeat) => rowSeat.id),
         { add: event.shiftKey },
       )
       return true

@@ -25,7 +25,7 @@ export function useLive(
       t("live.changed", {
         name: others[0]?.name ?? "",
         others: others.length - 1,
-        count: others.reduce((sum, one) => sum + one.changes, 0),
+        count: others.reduce((sum, colleague) => sum + colleague.changes, 0),
       }),
   })
   const [flashed, setFlashed] = useState<readonly string[]>([])

@@ -21,7 +21,7 @@ export function useLooks(
   const locale = useLocale()
   const [memory] = useState<{ looks: SeatLooks }>({ looks: {} })
   return useMemo(() => {
-    const problems = new Set(plan.findings.flatMap((one) => (blocksPublishing(one) ? one.seatIds : [])))
+    const problems = new Set(plan.findings.flatMap((finding) => (blocksPublishing(finding) ? finding.seatIds : [])))
     const spoken = (person: SeatingPerson): string =>
       phrases([person.shownName, person.groupName || t(`category.${person.category}`)], locale)
     const ask = {

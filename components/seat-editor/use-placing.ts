@@ -34,7 +34,7 @@ export function usePlacing({ plan, seatOf, seats, people }: Ask) {
   const requirements = useRequirements(plan, seats)
   const rows = useMemo(() => hallRows(geometry), [geometry])
   const index = useMemo(() => placeIndex(seatOf, rows, seats), [seatOf, rows, seats])
-  const held = useMemo(() => new Set(holds.map((hold) => hold.seatId)), [holds])
+  const heldSeats = useMemo(() => new Set(holds.map((hold) => hold.seatId)), [holds])
   const reserved = useMemo(() => new Map(reserves.map((kept) => [kept.seatId, kept.groupId])), [reserves])
   const name = (id: string | undefined): string => people.get(id ?? "")?.shownName ?? ""
 
@@ -54,7 +54,7 @@ export function usePlacing({ plan, seatOf, seats, people }: Ask) {
     const main = other ? t(seated ? "drop.swap" : "drop.replace", { seat, name: name(other) }) : t("drop.sit", { seat })
     const group = plan.groups.find(({ id }) => id === reserved.get(to))
     if (group && !other) return `${main} ${t("drop.reserved", { group: group.name })}`
-    if (held.has(to)) return `${main} ${t("drop.held")}`
+    if (heldSeats.has(to)) return `${main} ${t("drop.held")}`
     return first !== undefined && strays(index, (id) => people.get(id)?.groupId, first, to)
       ? `${main} ${t("drop.stray", { group: people.get(first)?.groupName ?? "" })}`
       : main

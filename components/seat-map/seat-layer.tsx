@@ -54,6 +54,6 @@ const SeatRow = memo(
 
 /** "7 排 5 座 李荣，南坪镇代表团" */
 export const spokenSeat = (name: string, look: SeatLook | undefined): string => {
-  const said = look?.spoken ?? look?.text
-  return said ? `${name} ${said}` : name
+  const description = look?.spoken ?? look?.text
+  return description ? `${name} ${description}` : name
 }

@@ -25,7 +25,7 @@ export function FillingFields({
         label={t(`fields.${key}`)}
         value={value[key]}
         onChange={(event) => {
-          const order = FILLING_ORDERS.find((one) => one === event.target.value)
+          const order = FILLING_ORDERS.find((candidate) => candidate === event.target.value)
           if (order) onChange({ [key]: order })
         }}
       >
@@ -44,7 +44,7 @@ export function FillingFields({
         label={t("fields.deputyLayout.label")}
         value={value.deputyLayout}
         onChange={(event) => {
-          const layout = DEPUTY_LAYOUTS.find((one) => one === event.target.value)
+          const layout = DEPUTY_LAYOUTS.find((candidate) => candidate === event.target.value)
           if (layout) onChange({ deputyLayout: layout })
         }}
       >

@@ -48,7 +48,7 @@ export function OrderCard({
   })
   const drawing = { places, furniture: order.furniture(places) }
   const wide = isWide(drawing)
-  const asks = (one: (typeof order.asks)[number]): boolean => order.asks.includes(one)
+  const asks = (question: (typeof order.asks)[number]): boolean => order.asks.includes(question)
   return (
     <article
       className={classNames(

@@ -17,10 +17,10 @@ export async function DifferencePanel({
   const t = await getTranslations("releases")
   const locale = await getLocale()
   const { from, to, people, listed } = comparison
-  const stage = people.filter((one) => one.onStage)
+  const stage = people.filter((difference) => difference.onStage)
   const parts = [
     { title: t("changes.stage"), people: stage },
-    { title: t("changes.others"), people: people.filter((one) => !one.onStage) },
+    { title: t("changes.others"), people: people.filter((difference) => !difference.onStage) },
   ].filter((part) => part.people.length > 0)
   const between = from ? t("changes.between", { from: stateWords(t, from), to: stateWords(t, to) }) : null
   const aside = people.length > 0 ? t("changes.aside", { people: people.length, stage: stage.length }) : null
@@ -37,15 +37,15 @@ export async function DifferencePanel({
             {part.title} <span className="font-normal text-ink-2 tabular-nums">{part.people.length}</span>
           </h3>
           <ul className="m-0 list-none p-0">
-            {part.people.map((one) => (
+            {part.people.map((difference) => (
               <li
-                key={one.participationId}
+                key={difference.participationId}
                 className="flex flex-wrap items-baseline gap-x-4 gap-y-0.5 border-line-2 border-b px-4 py-1.5 last:border-b-0"
               >
-                <span className="w-32 shrink-0 font-medium">{one.name}</span>
-                <span className="w-28 shrink-0 truncate text-[14px] text-ink-2">{one.groupName}</span>
+                <span className="w-32 shrink-0 font-medium">{difference.name}</span>
+                <span className="w-28 shrink-0 truncate text-[14px] text-ink-2">{difference.groupName}</span>
                 <span className="min-w-0 flex-1 basis-64 text-[15px] tabular-nums">
-                  {clauses(wordsOf(t, one), locale)}
+                  {clauses(wordsOf(t, difference), locale)}
                 </span>
               </li>
             ))}
@@ -56,18 +56,18 @@ export async function DifferencePanel({
   )
 }
 
-function wordsOf(t: Translator<"releases">, one: SeatDifference): string[] {
+function wordsOf(t: Translator<"releases">, difference: SeatDifference): string[] {
   const seat = (parts: SeatDifference["before"]): string => (parts ? partsWords(t, parts) : "")
-  const before = seat(one.before)
-  const after = seat(one.after)
+  const before = seat(difference.before)
+  const after = seat(difference.after)
   const words: string[] = []
-  if (one.before && !one.after) words.push(t("changes.left", { before }))
-  else if (!one.before && one.after) words.push(t("changes.came", { after }))
+  if (difference.before && !difference.after) words.push(t("changes.left", { before }))
+  else if (!difference.before && difference.after) words.push(t("changes.came", { after }))
   else if (before !== after) words.push(t("changes.moved", { before, after }))
-  if (one.nameBefore !== null) words.push(t("changes.renamed", { before: one.nameBefore }))
-  if (one.postBefore !== null) {
+  if (difference.nameBefore !== null) words.push(t("changes.renamed", { before: difference.nameBefore }))
+  if (difference.postBefore !== null) {
     const nothing = t("changes.nothing")
-    words.push(t("changes.post", { before: one.postBefore || nothing, after: one.post || nothing }))
+    words.push(t("changes.post", { before: difference.postBefore || nothing, after: difference.post || nothing }))
   }
   return words
 }

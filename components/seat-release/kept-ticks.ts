@@ -4,7 +4,7 @@ const keyOf = (listId: string): string => `huiwu-read-${listId}`
 export function ticksKept(listId: string): string[] {
   try {
     const kept: unknown = JSON.parse(window.localStorage.getItem(keyOf(listId)) ?? "[]")
-    return Array.isArray(kept) ? kept.filter((one) => typeof one === "string") : []
+    return Array.isArray(kept) ? kept.filter((tick) => typeof tick === "string") : []
   } catch {
     // Storage is not available (private window, policy). The ticks last until the page is closed.
     return []

@@ -38,15 +38,15 @@ export async function ReadingPanel({ desk, order, here, mayPrint }: Props) {
         className="no-print flex flex-wrap items-center gap-1.5 border-line-2 border-b px-4 py-2 text-[14px]"
       >
         <span className="text-ink-2">{t("reading.order")}</span>
-        {READING_ORDERS.map((one) => (
+        {READING_ORDERS.map((choice) => (
           <Link
-            key={one}
-            href={`${here}?order=${one}`}
+            key={choice}
+            href={`${here}?order=${choice}`}
             scroll={false}
-            aria-current={one === order ? "true" : undefined}
-            className={classNames(buttonClass("plain", "sm"), one === order && "border-ink bg-ink! text-white!")}
+            aria-current={choice === order ? "true" : undefined}
+            className={classNames(buttonClass("plain", "sm"), choice === order && "border-ink bg-ink! text-white!")}
           >
-            {t(`reading.${one}`)}
+            {t(`reading.${choice}`)}
           </Link>
         ))}
       </nav>

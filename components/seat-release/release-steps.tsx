@@ -11,19 +11,19 @@ export async function ReleaseSteps({ desk }: { desk: ReleaseDesk }) {
   const t = await getTranslations("releases")
   const locale = (await getLocale()) as Locale
   const { zone } = desk.event
-  const said = (name: string | null, at: Date | null) =>
+  const doneText = (name: string | null, at: Date | null) =>
     name && at ? t("steps.done", { name, time: momentLabel(at, zone, locale) }) : null
   const head = desk.open ?? (desk.later === 0 ? desk.approved : null)
   const steps: Step[] = [
     { key: "arranged", done: desk.plan.seated > 0 ? t("steps.seated", { count: desk.plan.seated }) : null },
-    { key: "submitted", done: head && said(head.authorName, head.submittedAt) },
-    { key: "checked", done: head && head.status !== "SUBMITTED" ? said(head.checkerName, head.checkedAt) : null },
-    { key: "approved", done: head && said(head.approverName, head.approvedAt) },
+    { key: "submitted", done: head && doneText(head.authorName, head.submittedAt) },
+    { key: "checked", done: head && head.status !== "SUBMITTED" ? doneText(head.checkerName, head.checkedAt) : null },
+    { key: "approved", done: head && doneText(head.approverName, head.approvedAt) },
     {
       key: "printed",
       done:
         head?.approvedAt && desk.lastPrint && desk.lastPrint.at >= head.approvedAt
-          ? said(desk.lastPrint.by, desk.lastPrint.at)
+          ? doneText(desk.lastPrint.by, desk.lastPrint.at)
           : null,
     },
   ]

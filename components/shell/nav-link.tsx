@@ -18,16 +18,16 @@ export function NavLink({
   mark?: ReactNode
 }) {
   const path = usePathname()
-  const here = exact ? path === href : path === href || path.startsWith(`${href}/`)
+  const isCurrent = exact ? path === href : path === href || path.startsWith(`${href}/`)
   return (
     <Link
       href={href}
-      aria-current={here ? "page" : undefined}
+      aria-current={isCurrent ? "page" : undefined}
       className={classNames(
         "flex min-h-9 lg:min-h-7 items-center gap-2 rounded-md px-2.5 text-[15px] text-ink no-underline",
-        here ? "bg-paper font-semibold" : "hover:bg-paper-3",
+        isCurrent ? "bg-paper font-semibold" : "hover:bg-paper-3",
       )}
-      style={{ boxShadow: here ? "inset 2px 0 0 #b3261e" : undefined }}
+      style={{ boxShadow: isCurrent ? "inset 2px 0 0 #b3261e" : undefined }}
     >
       <span className="min-w-0 flex-1">{children}</span>
       {mark}

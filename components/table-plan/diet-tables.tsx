@@ -18,8 +18,10 @@ export function DietTables({
   onChange: (diets: TableSettings["diets"]) => void
 }) {
   const { t, table: tableWord } = useTableWords()
-  const set = new Set(value.map((one) => one.tableId))
-  const own = rings.filter(({ table }) => value.some((one) => one.tableId === table.id && one.diet === diet))
+  const set = new Set(value.map((dietTable) => dietTable.tableId))
+  const own = rings.filter(({ table }) =>
+    value.some((dietTable) => dietTable.tableId === table.id && dietTable.diet === diet),
+  )
   return (
     <div className="flex flex-wrap items-end gap-2">
       <SelectField
@@ -47,7 +49,7 @@ export function DietTables({
             type="button"
             className="min-h-7 min-w-7 border-0 bg-transparent p-0 text-blue"
             aria-label={t("settings.remove", { name: tableWord(table) })}
-            onClick={() => onChange(value.filter((one) => one.tableId !== table.id))}
+            onClick={() => onChange(value.filter((dietTable) => dietTable.tableId !== table.id))}
           >
             ×
           </button>

@@ -25,7 +25,7 @@ export function MoveDialog({
   onPlace: (seatId: string) => void
 }) {
   const { t, table: tableWord } = useTableWords()
-  const at = new Map(seats.map((one) => [one.seatId, one]))
+  const at = new Map(seats.map((seat) => [seat.seatId, seat]))
   const free = (ring: TableRing) => ring.seats.filter((seat) => !seat.blocked && !at.has(seat.id))
   const [tableId, setTableId] = useState((rings.find((ring) => free(ring).length > 0) ?? rings[0])?.table.id ?? "")
   const [chosen, setChosen] = useState("")
@@ -55,9 +55,9 @@ export function MoveDialog({
             setChosen("")
           }}
         >
-          {rings.map((one) => (
-            <option key={one.table.id} value={one.table.id}>
-              {t("move.tableFree", { table: tableWord(one.table), count: free(one).length })}
+          {rings.map((choice) => (
+            <option key={choice.table.id} value={choice.table.id}>
+              {t("move.tableFree", { table: tableWord(choice.table), count: free(choice).length })}
             </option>
           ))}
         </SelectField>

@@ -18,9 +18,9 @@ export function nextChair(frame: HTMLElement | null, seatId: string, key: string
     return [box.left + box.width / 2, box.top + box.height / 2]
   }
   const chairs = [...frame.querySelectorAll<HTMLElement>("[data-seat]")]
-  const here = chairs.find((chair) => chair.dataset.seat === seatId)
-  if (!here) return null
-  const [x, y] = middle(here)
+  const current = chairs.find((chair) => chair.dataset.seat === seatId)
+  if (!current) return null
+  const [x, y] = middle(current)
   let best: { chair: HTMLElement; cost: number } | null = null
   for (const chair of chairs) {
     const [cx, cy] = middle(chair)
@@ -28,7 +28,7 @@ export function nextChair(frame: HTMLElement | null, seatId: string, key: string
     const dy = cy - y
     const along = dx * direction[0] + dy * direction[1]
     const aside = Math.abs(dx * direction[1]) + Math.abs(dy * direction[0])
-    if (chair === here || along <= SAME) continue
+    if (chair === current || along <= SAME) continue
     const cost = along + ASIDE * aside
     if (!best || cost < best.cost) best = { chair, cost }
   }

@@ -35,7 +35,7 @@ export function PeoplePicker({
     wanted === ""
       ? []
       : [...people.values()]
-          .filter((one) => !value.includes(one.id) && matchesKey(one.searchKey, wanted))
+          .filter((person) => !value.includes(person.id) && matchesKey(person.searchKey, wanted))
           .slice(0, SHOWN)
   return (
     <div className="min-w-0">
@@ -60,18 +60,18 @@ export function PeoplePicker({
       )}
       {found.length > 0 ? (
         <ul className="m-0 list-none rounded-md border border-line bg-white p-0">
-          {found.map((one) => (
-            <li key={one.id}>
+          {found.map((person) => (
+            <li key={person.id}>
               <button
                 type="button"
                 className="flex min-h-8 w-full justify-between gap-2 border-0 bg-transparent px-3 py-1 text-left text-[14px] hover:bg-paper-2"
                 onClick={() => {
-                  onChange([...value, one.id])
+                  onChange([...value, person.id])
                   setQuery("")
                 }}
               >
-                <span>{one.shownName}</span>
-                <span className="min-w-0 truncate text-ink-2">{one.groupName || one.unit}</span>
+                <span>{person.shownName}</span>
+                <span className="min-w-0 truncate text-ink-2">{person.groupName || person.unit}</span>
               </button>
             </li>
           ))}
@@ -101,21 +101,23 @@ function Ordered({
   const { t } = useTableWords()
   const move = (at: number, by: number) => {
     const next = [...value]
-    const [one] = next.splice(at, 1)
-    if (one) next.splice(at + by, 0, one)
+    const [moved] = next.splice(at, 1)
+    if (moved) next.splice(at + by, 0, moved)
     onChange(next)
   }
   const small = "min-h-6 min-w-6 border-0 bg-transparent p-0 text-[13px] text-blue disabled:opacity-30"
   return (
     <ol className="m-0 mb-1 list-none p-0">
-      {value.map((one, at) => {
-        const name = people.get(one)?.shownName ?? t("settings.gone")
+      {value.map((personId, at) => {
+        const name = people.get(personId)?.shownName ?? t("settings.gone")
         return (
-          <li key={one} className="flex items-center gap-2 border-line-2 border-b py-0.5 text-[15px]">
+          <li key={personId} className="flex items-center gap-2 border-line-2 border-b py-0.5 text-[15px]">
             {sorts ? <span className="w-6 text-right text-[13px] text-ink-2">{at + 1}</span> : null}
             <span className="min-w-0 flex-1 truncate">
               {name}{" "}
-              <span className="text-[13px] text-ink-2">{people.get(one)?.post || people.get(one)?.groupName}</span>
+              <span className="text-[13px] text-ink-2">
+                {people.get(personId)?.post || people.get(personId)?.groupName}
+              </span>
             </span>
             {sorts ? (
               <>
@@ -143,7 +145,7 @@ function Ordered({
               type="button"
               className={small}
               aria-label={t("settings.remove", { name })}
-              onClick={() => onChange(value.filter((other) => other !== one))}
+              onClick={() => onChange(value.filter((other) => other !== personId))}
             >
               ×
             </button>

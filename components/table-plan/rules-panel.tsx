@@ -27,7 +27,7 @@ export function RulesPanel({
   const words = useTableWords()
   const { t } = words
   const wishOf = (id: string) => {
-    const wish = wishes.find((one) => one.id === id)
+    const wish = wishes.find((candidate) => candidate.id === id)
     return (
       wish && {
         ...wish,

@@ -22,7 +22,7 @@ export function searchLoop(tell: (news: SearchNews) => void, pace: Pace): (ask: 
   let search: TableSearch | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
   let steps = 512
-  let told = 0
+  let reportedAt = 0
   const turn = () => {
     if (!compiled || !search) return
     const before = performance.now()
@@ -30,8 +30,8 @@ export function searchLoop(tell: (news: SearchNews) => void, pace: Pace): (ask: 
     const took = performance.now() - before
     steps = Math.max(64, Math.min(200_000, Math.round((steps * pace.slice) / Math.max(took, 0.5))))
     const now = performance.now()
-    if (search.done || now - told > REPORT) {
-      told = now
+    if (search.done || now - reportedAt > REPORT) {
+      reportedAt = now
       tell({ search, resting: search.done })
     }
     timer = search.done ? undefined : setTimeout(turn, pace.pause)

@@ -11,7 +11,7 @@ import { DietTables } from "./diet-tables"
 import { PeoplePicker } from "./people-picker"
 import { useTableWords } from "./use-words"
 
-const one = (id: string | null): string[] => (id === null ? [] : [id])
+const asList = (id: string | null): string[] => (id === null ? [] : [id])
 const WEIGHTS = [3, 10, 30, 80] as const
 
 /** 桌次设置: the main table, hosts, tables for a diet, and weights. */
@@ -107,7 +107,9 @@ function MainTable({
   const { t } = useTableWords()
   const main = rings.find(({ table }) => table.main)
   const room =
-    (main?.seats.filter((seat) => !seat.blocked).length ?? 0) - one(draft.host).length - one(draft.deputyHost).length
+    (main?.seats.filter((seat) => !seat.blocked).length ?? 0) -
+    asList(draft.host).length -
+    asList(draft.deputyHost).length
   const byRank = () => {
     const taken = [draft.host, draft.deputyHost, ...draft.guests]
     const more = ranked.filter((person) => !taken.includes(person.id)).map((person) => person.id)
@@ -123,14 +125,14 @@ function MainTable({
           <PeoplePicker
             label={t("settings.host")}
             people={people}
-            value={one(draft.host)}
+            value={asList(draft.host)}
             most={1}
             onChange={([id]) => set({ host: id ?? null })}
           />
           <PeoplePicker
             label={t("settings.deputyHost")}
             people={people}
-            value={one(draft.deputyHost)}
+            value={asList(draft.deputyHost)}
             most={1}
             onChange={([id]) => set({ deputyHost: id ?? null })}
           />

@@ -30,10 +30,10 @@ export function TableDialogs({
   const saving = useAction(save, { onDone: onSet })
   const person = people.get(moving ?? "")
   const attending = useMemo(
-    () => new Map(plan.people.filter(({ attends }) => attends).map((one) => [one.id, one])),
+    () => new Map(plan.people.filter(({ attends }) => attends).map((guest) => [guest.id, guest])),
     [plan.people],
   )
-  const eating = (diet: string): number => data.people.filter((one) => one.diet === diet).length
+  const eating = (diet: string): number => data.people.filter((guest) => guest.diet === diet).length
   return (
     <>
       {person ? (
@@ -55,7 +55,7 @@ export function TableDialogs({
           settings={data.settings}
           rings={built.rings}
           people={attending}
-          ranked={built.guests.filter((one) => one.rank !== null)}
+          ranked={built.guests.filter((guest) => guest.rank !== null)}
           knowsDiets={data.knowsDiets ? { halal: eating("halal"), vegetarian: eating("vegetarian") } : null}
           busy={saving.busy}
           onClose={onSet}

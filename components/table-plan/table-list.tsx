@@ -30,7 +30,7 @@ export function TableList({
   onUnseat: (participationId: string) => void
 }) {
   const { t, table: tableWord } = useTableWords()
-  const at = new Map(seats.map((one) => [one.seatId, one]))
+  const at = new Map(seats.map((seat) => [seat.seatId, seat]))
   return (
     <Scroller label={t("list.label")}>
       <table className="sheet-table">

@@ -43,7 +43,7 @@ export function TablePlan({
   const [moving, setMoving] = useState<string | null>(null)
   const [setting, setSetting] = useState(false)
   const toTable = (participationId: string, tableId: string) => {
-    const seat = tableOf.get(tableId)?.seats.find((one) => !one.blocked && !index.taken.has(one.id))
+    const seat = tableOf.get(tableId)?.seats.find((candidate) => !candidate.blocked && !index.taken.has(candidate.id))
     if (seat) hand.place(participationId, seat.id)
   }
   return (
@@ -59,7 +59,7 @@ export function TablePlan({
           <TableMap
             rings={built.rings}
             looks={chairLooks(scene, query.trim())}
-            personAt={new Map(seats.map((one) => [one.seatId, one.participationId]))}
+            personAt={new Map(seats.map((seat) => [seat.seatId, seat.participationId]))}
             groupOf={(id) => people.get(id)?.groupName || people.get(id)?.unit || ""}
             dietOf={dietOf}
             mayEdit={mayChange}

@@ -23,7 +23,7 @@ export function useHand({ index, people, mayEdit, make }: Ask) {
   const tell = useToast()
   const [chosen, setChosen] = useState<string | null>(null)
   const [carried, setCarried] = useState<string | null>(null)
-  const [said, setSaid] = useState("")
+  const [announcement, setSaid] = useState("")
   const name = (id: string | undefined): string => people.get(id ?? "")?.shownName ?? ""
   const isLocked = (id: string): boolean => {
     if (!index.placeOf.get(id)?.locked) return false
@@ -68,7 +68,7 @@ export function useHand({ index, people, mayEdit, make }: Ask) {
   return {
     chosen,
     carried,
-    said,
+    said: announcement,
     choose: setChosen,
     pickUp,
     putBack,

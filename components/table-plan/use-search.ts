@@ -34,17 +34,17 @@ export type TableRun = {
 /** A search for better tables, starting from the current plan. Saves nothing. */
 export function useSearch() {
   const [run, setRun] = useState<TableRun | null>(null)
-  const held = useRef<TableRun | null>(null)
+  const latest = useRef<TableRun | null>(null)
   const engine = useRef<Engine<SearchAsk> | null>(null)
   const lastNews = useRef(0)
   useEffect(() => () => engine.current?.end(), [])
 
   const put = (next: TableRun | null) => {
-    held.current = next
+    latest.current = next
     setRun(next)
   }
   const hear = ({ search, resting }: SearchNews) => {
-    const was = held.current
+    const was = latest.current
     if (was?.state !== "running") return
     const now = performance.now()
     const step = now - lastNews.current
@@ -72,11 +72,11 @@ export function useSearch() {
     },
     pause: () => {
       engine.current?.ask({ kind: "pause" })
-      if (held.current) put({ ...held.current, state: "paused" })
+      if (latest.current) put({ ...latest.current, state: "paused" })
     },
     go: () => {
       lastNews.current = performance.now()
-      if (held.current) put({ ...held.current, state: "running", quiet: 0 })
+      if (latest.current) put({ ...latest.current, state: "running", quiet: 0 })
       engine.current?.ask({ kind: "go" })
     },
     drop: () => {

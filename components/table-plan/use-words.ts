@@ -8,7 +8,7 @@ import type { TableVerdict } from "@/lib/seating/schema/table-search"
 import type { HallTable, Seat } from "@/lib/venues/schema"
 
 const OWN = ["main", "halal", "halalOnly", "vegetarian", "dietTables", "hostEach", "least", "stay"] as const
-const isOwn = (id: string): id is (typeof OWN)[number] => OWN.some((one) => one === id)
+const isOwn = (id: string): id is (typeof OWN)[number] => OWN.some((ownId) => ownId === id)
 const NAMED = 4
 
 /** Formats the texts of the page of tables. */

@@ -29,8 +29,8 @@ export function QuickAdd({ scene }: { scene: TaskScene }) {
   }
   const { run, busy } = useAction(actions.create, { done: t("created"), onDone: clear })
   const words: Record<LinePart, (value: string | null) => string> = {
-    owner: (id) => staff.find((one) => one.id === id)?.name ?? t("noOwner"),
-    meeting: (id) => meetings.find((one) => one.id === id)?.title ?? t("wholeEvent"),
+    owner: (id) => staff.find((person) => person.id === id)?.name ?? t("noOwner"),
+    meeting: (id) => meetings.find((meeting) => meeting.id === id)?.title ?? t("wholeEvent"),
     due: (dueAt) => dueText({ dueAt }, zone, locale) || t("noDue"),
   }
   const submit = (event: FormEvent) => {

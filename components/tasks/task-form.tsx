@@ -36,13 +36,13 @@ function KindFields({ given }: { given: TaskRecord }) {
   return (
     <FieldGroup>
       <SelectField name="area" label={t("fields.area")} defaultValue={given.area}>
-        {optionsFor(WORK_AREAS, (one) => t(`areas.${one}`))}
+        {optionsFor(WORK_AREAS, (area) => t(`areas.${area}`))}
       </SelectField>
       <SelectField name="proof" label={t("fields.proof")} defaultValue={given.proof}>
-        {optionsFor(TASK_PROOFS, (one) => t(`proofs.${one}`))}
+        {optionsFor(TASK_PROOFS, (proof) => t(`proofs.${proof}`))}
       </SelectField>
       <SelectField name="priority" label={t("fields.priority")} defaultValue={given.priority}>
-        {optionsFor(["1", "2", "3"], (one) => t(`priorities.${one}`))}
+        {optionsFor(["1", "2", "3"], (priority) => t(`priorities.${priority}`))}
       </SelectField>
       <TextField
         name="position"

@@ -48,10 +48,10 @@ function ChosenTasks({
           <OwnerSelect name="backupId" label={t("fields.backup")} empty={t("bulk.same")} staff={staff} />
           <OwnerSelect name="leaderId" label={t("fields.leader")} empty={t("bulk.same")} staff={leaders} />
           <SelectField name="area" label={t("fields.area")}>
-            {optionsFor(["", ...WORK_AREAS], (one) => (one ? t(`areas.${one}`) : t("bulk.same")))}
+            {optionsFor(["", ...WORK_AREAS], (area) => (area ? t(`areas.${area}`) : t("bulk.same")))}
           </SelectField>
           <SelectField name="priority" label={t("fields.priority")}>
-            {optionsFor(["", "1", "2", "3"], (one) => (one ? t(`priorities.${one}`) : t("bulk.same")))}
+            {optionsFor(["", "1", "2", "3"], (priority) => (priority ? t(`priorities.${priority}`) : t("bulk.same")))}
           </SelectField>
           <TextField name="days" type="number" min={-365} max={365} label={t("bulk.days")} />
         </FieldGroup>
@@ -87,7 +87,7 @@ export function TaskTable({ scene, shown, onEdit }: TaskViewProps) {
     heading,
   )
   const toggle = (id: string) =>
-    setTicked(new Set(ticked.has(id) ? chosen.filter((one) => one !== id) : [...chosen, id]))
+    setTicked(new Set(ticked.has(id) ? chosen.filter((other) => other !== id) : [...chosen, id]))
   return (
     <>
       <div className="flex flex-wrap items-end gap-3 px-4 py-2">

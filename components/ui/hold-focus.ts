@@ -11,7 +11,7 @@ export function holdFocus(): () => void {
   }
   return () => {
     if (around.length === 0 || (document.activeElement && document.activeElement !== document.body)) return
-    const left = around.find((one) => one.isConnected) ?? document.querySelector("main")
+    const left = around.find((element) => element.isConnected) ?? document.querySelector("main")
     if (left) focusOn(left)
   }
 }

@@ -28,7 +28,7 @@ export function useAddressChoice<T extends string>(
   const asked = useSearchParams().get(name)
   const [value, setValue] = useState<T>(() => {
     if (asked === null) return usual
-    return options ? (options.find((one) => one === asked) ?? usual) : (asked as T)
+    return options ? (options.find((option) => option === asked) ?? usual) : (asked as T)
   })
   // After every drawing: the router puts its own address back when it reads the page anew.
   useEffect(() => writeAddress(name, value === usual ? null : value))

@@ -2,13 +2,13 @@
 export type Engine<Ask> = { ask: (ask: Ask) => void; end: () => void }
 
 /**
- * Runs work in a worker (a classic one, because older browsers have no module workers). Without workers, `here` runs it
+ * Runs work in a worker (a classic one, because older browsers have no module workers). Without workers, `inPage` runs it
  * on the page. If the worker cannot be loaded, which shows only later, the work continues on the page from the request
  * in `kept`.
  */
 export function workerEngine<Ask, News>(
   start: () => Worker,
-  here: () => Engine<Ask>,
+  inPage: () => Engine<Ask>,
   tell: (news: News) => void,
   kept: (ask: Ask, before: Ask | null) => Ask | null,
 ): Engine<Ask> {
@@ -19,7 +19,7 @@ export function workerEngine<Ask, News>(
     worker.onmessage = (event: MessageEvent<News>) => tell(event.data)
     worker.onerror = () => {
       worker.terminate()
-      fallback ??= here()
+      fallback ??= inPage()
       if (last) fallback.ask(last)
     }
     return {
@@ -34,6 +34,6 @@ export function workerEngine<Ask, News>(
       },
     }
   } catch {
-    return here()
+    return inPage()
   }
 }

@@ -38,9 +38,9 @@ export function BookingFields({
         value={facts.openDays}
         onChange={(event) => set({ openDays: event.target.value as OpenDays })}
       >
-        {OPEN_DAYS.map((one) => (
-          <option key={one} value={one}>
-            {t(`booking.openDaysOf.${one}`)}
+        {OPEN_DAYS.map((days) => (
+          <option key={days} value={days}>
+            {t(`booking.openDaysOf.${days}`)}
           </option>
         ))}
       </SelectField>

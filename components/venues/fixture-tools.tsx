@@ -20,13 +20,13 @@ export function PlacingTools({ tool, onChange }: { tool: Tool; onChange: (tool: 
       hideLabel
       value={tool}
       className="w-44"
-      onChange={(event) => onChange(TOOLS.find((one) => one === event.target.value) ?? "choose")}
+      onChange={(event) => onChange(TOOLS.find((candidate) => candidate === event.target.value) ?? "choose")}
     >
-      {TOOLS.map((one) => (
-        <option key={one} value={one}>
-          {one === "choose" || one === "seat" || one === "door"
-            ? t(`edit.tools.${one}`)
-            : t("edit.put", { kind: t(`fixtures.${one}`) })}
+      {TOOLS.map((choice) => (
+        <option key={choice} value={choice}>
+          {choice === "choose" || choice === "seat" || choice === "door"
+            ? t(`edit.tools.${choice}`)
+            : t("edit.put", { kind: t(`fixtures.${choice}`) })}
         </option>
       ))}
     </SelectField>
@@ -100,7 +100,7 @@ export function FixtureTools({
               onFocus={() => onChoose(index)}
               onChange={(event) =>
                 onChange(
-                  changeFixture(description, index, (one) => ({ ...one, name: event.target.value })),
+                  changeFixture(description, index, (old) => ({ ...old, name: event.target.value })),
                   "",
                 )
               }

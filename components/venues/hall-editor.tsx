@@ -171,13 +171,13 @@ function Parts({ form, change }: { form: HallDescription; change: (next: HallDes
           makeKey={freshKey}
           onChange={(next, tag = "") =>
             change(
-              { ...form, sections: form.sections.map((one) => (one.key === section.key ? next : one)) },
+              { ...form, sections: form.sections.map((other) => (other.key === section.key ? next : other)) },
               tag && `${section.key}/${tag}`,
             )
           }
           onRemove={
             form.sections.length > 1
-              ? () => change({ ...form, sections: form.sections.filter((one) => one.key !== section.key) })
+              ? () => change({ ...form, sections: form.sections.filter((other) => other.key !== section.key) })
               : undefined
           }
         />

@@ -43,13 +43,13 @@ export function LayoutChoice({
         label={t("hall.layout")}
         value={kind}
         onChange={(event) => {
-          const chosen = LAYOUT_KINDS.find((one) => one === event.target.value)
+          const chosen = LAYOUT_KINDS.find((candidate) => candidate === event.target.value)
           if (chosen) onChange(withLayout(section, chosen, makeKey))
         }}
       >
-        {LAYOUT_KINDS.map((one) => (
-          <option key={one} value={one}>
-            {t(`hall.layouts.${one}`)}
+        {LAYOUT_KINDS.map((choice) => (
+          <option key={choice} value={choice}>
+            {t(`hall.layouts.${choice}`)}
           </option>
         ))}
       </SelectField>

@@ -13,8 +13,8 @@ const KNOWN = ["剧院式", "课桌式", "回形", "U形", "圆桌", "董事会�
 export function LayoutFields({ layouts, onChange }: { layouts: LayoutForm[]; onChange: (next: LayoutForm[]) => void }) {
   const t = useTranslations("venues")
   const set = (key: number, change: Partial<LayoutForm>) =>
-    onChange(layouts.map((one) => (one.key === key ? { ...one, ...change } : one)))
-  const next = Math.max(-1, ...layouts.map((one) => one.key)) + 1
+    onChange(layouts.map((layout) => (layout.key === key ? { ...layout, ...change } : layout)))
+  const next = Math.max(-1, ...layouts.map((layout) => layout.key)) + 1
   return (
     <fieldset className="m-0 flex flex-col gap-2 border-0 p-0 sm:col-span-2">
       <legend className="mb-1 p-0 text-[14px] text-ink-2">{t("fields.layouts")}</legend>
@@ -48,7 +48,7 @@ export function LayoutFields({ layouts, onChange }: { layouts: LayoutForm[]; onC
             className="mb-1"
             disabled={layouts.length === 1}
             aria-label={t("fields.removeLayout", { layout: layout || String(index + 1) })}
-            onClick={() => onChange(layouts.filter((one) => one.key !== key))}
+            onClick={() => onChange(layouts.filter((other) => other.key !== key))}
           >
             ×
           </Button>

@@ -45,13 +45,13 @@ export function NumberingFields({
         label={t("hall.numbering")}
         value={scheme}
         onChange={(event) => {
-          const chosen = NUMBERING_SCHEMES.find((one) => one === event.target.value)
+          const chosen = NUMBERING_SCHEMES.find((candidate) => candidate === event.target.value)
           if (chosen) onChange({ ...numbering, scheme: chosen })
         }}
       >
-        {NUMBERING_SCHEMES.map((one) => (
-          <option key={one} value={one}>
-            {t(`hall.schemes.${one}`)}
+        {NUMBERING_SCHEMES.map((choice) => (
+          <option key={choice} value={choice}>
+            {t(`hall.schemes.${choice}`)}
           </option>
         ))}
       </SelectField>
@@ -81,11 +81,11 @@ export function NumberingFields({
           <SelectField
             label={t("hall.run")}
             value={run}
-            onChange={(event) => choose(RUNS.find((one) => one === event.target.value) ?? "row")}
+            onChange={(event) => choose(RUNS.find((candidate) => candidate === event.target.value) ?? "row")}
           >
-            {RUNS.filter((one) => one !== "section" || scheme !== "center-out").map((one) => (
-              <option key={one} value={one}>
-                {t(`hall.runs.${one}`)}
+            {RUNS.filter((choice) => choice !== "section" || scheme !== "center-out").map((choice) => (
+              <option key={choice} value={choice}>
+                {t(`hall.runs.${choice}`)}
               </option>
             ))}
           </SelectField>
@@ -104,9 +104,9 @@ export function NumberingFields({
               value={enumerated(blockNames)}
               maxLength={80}
               read={(text) =>
-                text.split(/[、,，]/).some((one) => one.trim().length > 6) ? null : text.split(/[、,，]/)
+                text.split(/[、,，]/).some((name) => name.trim().length > 6) ? null : text.split(/[、,，]/)
               }
-              onCommit={(names) => onChange({ ...numbering, blockNames: names.map((one) => one.trim()) })}
+              onCommit={(names) => onChange({ ...numbering, blockNames: names.map((name) => name.trim()) })}
               error={t("hall.errors.blockNames")}
               className="sm:col-span-2"
             />

@@ -23,7 +23,7 @@ export function RowNumberingFields({
         label={t("hall.rowLabels")}
         value={numbering?.style ?? "own"}
         onChange={(event) => {
-          const style = ROW_STYLES.find((one) => one === event.target.value)
+          const style = ROW_STYLES.find((candidate) => candidate === event.target.value)
           onChange(style && { ...numbering, style })
         }}
       >

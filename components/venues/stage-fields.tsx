@@ -44,7 +44,7 @@ export function StageFields({
               value={stage.lectern ?? "none"}
               className="w-60"
               onChange={(event) =>
-                onChange({ ...stage, lectern: LECTERNS.find((one) => one === event.target.value) ?? "none" })
+                onChange({ ...stage, lectern: LECTERNS.find((place) => place === event.target.value) ?? "none" })
               }
             >
               {LECTERNS.map((place) => (

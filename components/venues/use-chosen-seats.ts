@@ -9,7 +9,7 @@ import type { HallGeometry } from "@/lib/venues/schema"
 export function useChosenSeats(geometry: HallGeometry | null) {
   const t = useTranslations("venues")
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
-  const [said, say] = useState("")
+  const [announcement, say] = useState("")
   const known = useMemo(() => new Map(geometry?.seats.map((seat) => [seat.id, seat])), [geometry])
   const selected = useMemo(() => [...chosen].flatMap((id) => known.get(id) ?? []), [chosen, known])
   const looks = useMemo(
@@ -31,7 +31,7 @@ export function useChosenSeats(geometry: HallGeometry | null) {
     chosen,
     selected,
     looks,
-    said,
+    said: announcement,
     say,
     choose,
     chooseNone: () => setChosen(new Set()),

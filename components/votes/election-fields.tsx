@@ -32,7 +32,7 @@ export function ElectionFields({ title, colour, setup, blocks }: Props) {
       <FieldGroup least={300}>
         <TextField name="title" label={t("form.title")} defaultValue={title} required maxLength={100} />
         <SelectField name="colour" label={t("form.colour")} defaultValue={colour}>
-          {optionsFor(BALLOT_COLOURS, (one) => t(`colour.${one}`))}
+          {optionsFor(BALLOT_COLOURS, (choice) => t(`colour.${choice}`))}
         </SelectField>
       </FieldGroup>
       {posts.map((post, at) => (
@@ -46,10 +46,10 @@ export function ElectionFields({ title, colour, setup, blocks }: Props) {
               maxLength={100}
             />
             <SelectField name={`setup.posts.${at}.office`} label={t("form.office")} defaultValue={post.office}>
-              {optionsFor(OFFICES, (one) => t(`office.${one}`))}
+              {optionsFor(OFFICES, (office) => t(`office.${office}`))}
             </SelectField>
             <SelectField name={`setup.posts.${at}.round`} label={t("form.round")} defaultValue={post.round}>
-              {optionsFor(ROUNDS, (one) => t(`round.${one}`))}
+              {optionsFor(ROUNDS, (round) => t(`round.${round}`))}
             </SelectField>
             <TextField
               name={`setup.posts.${at}.seats`}
@@ -71,7 +71,7 @@ export function ElectionFields({ title, colour, setup, blocks }: Props) {
             required
           />
           {posts.length > 1 ? (
-            <Button size="sm" className="self-start" onClick={() => setPosts(posts.filter((one) => one !== post))}>
+            <Button size="sm" className="self-start" onClick={() => setPosts(posts.filter((other) => other !== post))}>
               {t("form.removePost")}
             </Button>
           ) : null}

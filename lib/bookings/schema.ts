@@ -69,16 +69,16 @@ export const previewSeriesAsk = bookingFields.extend({
 })
 export type PreviewSeries = z.output<typeof previewSeriesAsk>
 
-const one = { bookingId: idInput, revision: z.number().int().min(0) }
-export const updateBookingAsk = bookingFields.extend(one)
+const bookingRef = { bookingId: idInput, revision: z.number().int().min(0) }
+export const updateBookingAsk = bookingFields.extend(bookingRef)
 export type UpdateBooking = z.output<typeof updateBookingAsk>
 /** Changes this occurrence and all later ones. They are placed again, with a choice for each conflict. */
-export const updateSeriesAsk = createSeriesAsk.extend(one)
+export const updateSeriesAsk = createSeriesAsk.extend(bookingRef)
 export type UpdateSeries = z.output<typeof updateSeriesAsk>
 /** `whole`: this occurrence and all later ones. */
-export const cancelBookingAsk = z.object({ ...one, whole: z.boolean().default(false) })
+export const cancelBookingAsk = z.object({ ...bookingRef, whole: z.boolean().default(false) })
 export const decideBookingAsk = z.object({
-  ...one,
+  ...bookingRef,
   approve: z.boolean(),
   note: z.string().trim().max(500).default(""),
   whole: z.boolean().default(false),
@@ -88,7 +88,7 @@ export const decideBookingAsk = z.object({
  * organisers.
  */
 export const extendBookingAsk = z.object({
-  ...one,
+  ...bookingRef,
   minutes: z.number().int().min(5).max(240),
   force: z.boolean().default(false),
 })

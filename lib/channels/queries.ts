@@ -56,9 +56,9 @@ export async function routedPeople(tx: Tx, eventId: string, ids: readonly string
 export async function channelsFor(actor: Actor) {
   if (!mayEditOffice(actor)) return null
   const open = await openChannels()
-  return (await storedChannels()).map(({ settings, ...one }) => ({
-    ...one,
-    works: open.has(one.kind),
+  return (await storedChannels()).map(({ settings, ...channel }) => ({
+    ...channel,
+    works: open.has(channel.kind),
     hasSecret: settings.secret !== "",
     settings: { ...settings, secret: "" },
   }))

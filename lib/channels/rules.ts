@@ -70,6 +70,6 @@ const OWN_REASONS = ["no_member", "field_missing", "unsure", "stopped", "switche
 
 /** Why a message failed: our own reasons in words, the other side's as they came. */
 export function failureWords(reason: string, t: Say<"channels">): string {
-  const own = OWN_REASONS.find((one) => one === reason)
+  const own = OWN_REASONS.find((known) => known === reason)
   return own ? t(`reasons.${own}`) : reason
 }

@@ -25,7 +25,7 @@ import type { chooseChannelsAsk, saveChannelAsk, testChannelAsk } from "./schema
 export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof saveChannelAsk>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
-    const before = (await storedChannels(tx)).find((one) => one.kind === kind)?.settings
+    const before = (await storedChannels(tx)).find((channel) => channel.kind === kind)?.settings
     const settings = { ...asked, secret: asked.secret || (before?.url === asked.url ? before.secret : "") }
     const field = settings.on && faultySetting(kind, settings)
     if (field) return refuse({ code: "channel_setting_wrong", field })
@@ -82,7 +82,7 @@ export function chooseChannels(
   return inEventAs(
     actor.kind === "delegate" ? THE_PROGRAM : actor,
     eventId,
-    (one, membership) => mayEditArea(one, membership, "notices"),
+    (user, membership) => mayEditArea(user, membership, "notices"),
     async (tx) => {
       const { people } = await routedPeople(tx, eventId, ids)
       if (people.length < ids.length) return refuse({ code: "no_such_person" })

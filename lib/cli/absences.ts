@@ -27,16 +27,16 @@ const asked = z.object({
 
 /** People of one name are told apart by their unit, which none of their rows may lack then. */
 function toldApart(records: readonly FileRecord[]): Outcome<FileRecord[]> {
-  const told: FileRecord[] = []
+  const distinct: FileRecord[] = []
   for (const [name, own] of groupedBy(records, ({ person }) => person)) {
     const { size } = new Set(own.flatMap(({ unit }) => unit || []))
     for (const record of own) {
       if (size > 1 && record.unit === "")
         return refuse({ code: "attendance_person_unclear", sheet: record.sheet, row: record.row, name, count: size })
-      told.push(size > 1 ? { ...record, person: `${name}（${record.unit}）` } : record)
+      distinct.push(size > 1 ? { ...record, person: `${name}（${record.unit}）` } : record)
     }
   }
-  return accept(told)
+  return accept(distinct)
 }
 
 const asJson = ({ person, ruleSet, rule, evidence }: AbsenceProposal) => ({
@@ -58,12 +58,14 @@ export const run = plainCommand(
     if (assumed > 0) console.error(t("import.assumed", { count: assumed }))
     if (skipped.length > 0) console.error(t("import.skipped", { sheets: listed(skipped, locale) }))
     const looked = new Set([...set.rules, ...set.asSessionAbsence].flatMap(({ categories }) => categories))
-    const beside = OCCASIONS.filter((one) => !looked.has(one) && records.some(({ category }) => category === one))
+    const beside = OCCASIONS.filter(
+      (occasion) => !looked.has(occasion) && records.some(({ category }) => category === occasion),
+    )
     if (beside.length > 0)
       console.error(
         t("import.notCovered", {
           meetings: listed(
-            beside.map((one) => t(`category.${one}`)),
+            beside.map((occasion) => t(`category.${occasion}`)),
             locale,
           ),
         }),

@@ -45,7 +45,7 @@ async function isDue(client: Client, now: Date): Promise<boolean> {
 async function tidy(folder: string, keep: Keep): Promise<void> {
   const names = await readdir(folder)
   for (const name of superfluous(names, keep)) await rm(path.join(folder, name), { force: true })
-  for (const name of names.filter((one) => one.startsWith(".huiwu-backup-"))) {
+  for (const name of names.filter((file) => file.startsWith(".huiwu-backup-"))) {
     const { mtimeMs } = await stat(path.join(folder, name))
     if (mtimeMs < Date.now() - 24 * HOUR) await rm(path.join(folder, name), { recursive: true, force: true })
   }

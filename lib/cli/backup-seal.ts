@@ -32,13 +32,13 @@ function nonce(index: number, last: boolean): Buffer {
 /** The source in pieces of exactly `size` bytes; the last one may be shorter. */
 async function* inPieces(source: Bytes, size: number): AsyncGenerator<{ index: number; piece: Buffer; last: boolean }> {
   let index = 0
-  let held = Buffer.alloc(0)
+  let pending = Buffer.alloc(0)
   for await (const more of source) {
-    held = Buffer.concat([held, more])
-    for (; held.length > size; held = held.subarray(size))
-      yield { index: index++, piece: held.subarray(0, size), last: false }
+    pending = Buffer.concat([pending, more])
+    for (; pending.length > size; pending = pending.subarray(size))
+      yield { index: index++, piece: pending.subarray(0, size), last: false }
   }
-  yield { index, piece: held, last: true }
+  yield { index, piece: pending, last: true }
 }
 
 /** Seals a stream with a passphrase. */

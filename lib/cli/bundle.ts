@@ -61,11 +61,11 @@ function billOfMaterials(root: string, packages: readonly string[]): string {
 /** Puts the running parts of the product into `folder`, which must not exist yet. Returns their size in bytes. */
 function assemble(root: string, folder: string): number {
   const fonts = new Set(printFontFiles())
-  const own = OWN.flatMap((one) =>
-    statSync(path.join(root, one)).isDirectory() ? filesBelow(root, one, fonts) : [one],
+  const own = OWN.flatMap((relative) =>
+    statSync(path.join(root, relative)).isDirectory() ? filesBelow(root, relative, fonts) : [relative],
   )
   const packages = runtimePackages(root)
-  const files = [...own, ...packages.flatMap((one) => filesBelow(root, one, fonts))]
+  const files = [...own, ...packages.flatMap((packageDir) => filesBelow(root, packageDir, fonts))]
   const size = files.reduce((sum, file) => sum + place(path.join(root, file), path.join(folder, file)), 0)
   writeFileSync(path.join(folder, "sbom.cdx.json"), billOfMaterials(root, packages))
   return size

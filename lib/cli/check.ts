@@ -25,16 +25,16 @@ export const run = plainCommand(
     const titles = new Map(plan.meetings.map(({ id, title }) => [id, title]))
     const words = findingWords(locale, event.zone)
     const t = wordsFor(locale, "findings")
-    const open = findings.filter((one) => !one.waived && byGravity(one, { severity }) <= 0)
-    const lines = open.map((one) => ({
-      code: one.code,
-      severity: one.severity,
-      subject: one.about ?? titles.get(one.meetingIds[0] ?? "") ?? event.title,
-      text: words.finding(one),
+    const open = findings.filter((finding) => !finding.waived && byGravity(finding, { severity }) <= 0)
+    const lines = open.map((finding) => ({
+      code: finding.code,
+      severity: finding.severity,
+      subject: finding.about ?? titles.get(finding.meetingIds[0] ?? "") ?? event.title,
+      text: words.finding(finding),
     }))
     const sum = wordsFor(locale, "commands")("checked", {
       count: open.length,
-      waived: findings.filter((one) => one.waived).length,
+      waived: findings.filter((finding) => finding.waived).length,
     })
     console.log(
       json

@@ -33,12 +33,12 @@ function report(
 ): string[] {
   const { zone } = prepared.plan
   const t = wordsFor(locale, "conflicts")
-  const told = (sentence: Sentence): string => sentenceText(t, sentence, { locale, zone })
+  const inWords = (sentence: Sentence): string => sentenceText(t, sentence, { locale, zone })
   const meetings = prepared.plan.meetings.filter(({ from, cancelled }) => from !== null && !cancelled).length
   const count = conflicts.length + others.length
   const lines = conflicts.flatMap((finding, index) => [
-    `${index + 1}. ${told(findingSentence(finding, prepared))}`,
-    ...offersOf(finding).map((offer) => `   → ${told(alternativeSentence(offer, prepared))}`),
+    `${index + 1}. ${inWords(findingSentence(finding, prepared))}`,
+    ...offersOf(finding).map((offer) => `   → ${inWords(alternativeSentence(offer, prepared))}`),
   ])
   const words = findingWords(locale, zone)
   const rest = others.map((finding, index) => `${conflicts.length + index + 1}. ${words.finding(finding)}`)
@@ -79,7 +79,7 @@ export async function run(argv: string[]): Promise<number> {
       alternatives(finding, prepared).filter(({ kind }) => kind === "time" || asked.rooms !== null)
     const findings = findConflicts(plan, prepared).filter(({ kind }) => judged.has(kind))
     const others = findAll(CHECKS, { plan }, {}).filter(({ noun }) => noun !== "occupancy")
-    const said = sayAsides(asides, locale)
+    const remarks = sayAsides(asides, locale)
     if (asked.json) {
       const found = [
         ...findings.map((finding) => asJson(finding, prepared, offersOf(finding), lines, locale)),
@@ -91,7 +91,7 @@ export async function run(argv: string[]): Promise<number> {
         })),
       ]
       const entries = plan.meetings.map((meeting) => readAs(meeting, prepared, lines.get(meeting.id) ?? null))
-      console.log(JSON.stringify(asked.verbose ? { read: entries, ...said, findings: found } : found, null, 1))
+      console.log(JSON.stringify(asked.verbose ? { read: entries, ...remarks, findings: found } : found, null, 1))
     } else {
       if (asked.verbose) console.log(readings(prepared, lines, locale).join("\n"))
       console.log(report(findings, others, prepared, offersOf, asides.left.length === 0, asked.lang).join("\n"))

@@ -68,7 +68,7 @@ export async function run(argv: string[]): Promise<number> {
   const { rule, tie, strokes, names } = options.value
   const overrides = Object.fromEntries(
     strokes
-      .map((one) => one.split("=") as [string, string])
+      .map((setting) => setting.split("=") as [string, string])
       .map(([char, digits]) => [char, strokeOverride.parse({ strokes: digits })]),
   )
   const order: OrderOptions = { rule, tie, overrides }

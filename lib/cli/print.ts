@@ -41,7 +41,7 @@ function read(argv: readonly string[]): Asked {
     throw error instanceof InputError ? error : new InputError("option", { problem: (error as Error).message })
   }
   const { plan, output, lang: _, ...rest } = values
-  if (!KINDS.some((one) => one === kind)) throw new InputError("option", { problem: kind ?? KINDS.join("|") })
+  if (!KINDS.some((known) => known === kind)) throw new InputError("option", { problem: kind ?? KINDS.join("|") })
   if (!plan) throw new InputError("option", { problem: "--plan" })
   if (!output) throw new InputError("option", { problem: "-o" })
   const format = /\.(xlsx|svg|png)$/i.exec(output)?.[1]?.toLowerCase() ?? "pdf"

@@ -56,8 +56,8 @@ function people(option: string, words: string): number {
 /** How many sit in each row, front row first. Names, a count and rows must agree where several are given. */
 function countsOf({ count, rows }: Asked, names: readonly string[] | null): number[] {
   const wanted = count === undefined ? null : people("--count", count)
-  const split = rows?.split(/[,，]/).map((one) => people("--rows", one.trim())) ?? null
-  const total = names?.length ?? wanted ?? split?.reduce((sum, one) => sum + one, 0)
+  const split = rows?.split(/[,，]/).map((part) => people("--rows", part.trim())) ?? null
+  const total = names?.length ?? wanted ?? split?.reduce((sum, size) => sum + size, 0)
   if (total === undefined)
     throw bad(
       "请使用 --count 指定主席台人数，或使用 --rows 指定各排人数。",
@@ -69,14 +69,14 @@ function countsOf({ count, rows }: Asked, names: readonly string[] | null): numb
   if (wanted !== null && wanted !== total)
     throw bad(`--count 为 ${wanted}，名单有 ${total} 人。`, `--count says ${wanted}, but there are ${total} names.`)
   if (!split) return [total]
-  const seats = split.reduce((sum, one) => sum + one, 0)
+  const seats = split.reduce((sum, size) => sum + size, 0)
   if (seats < total)
     throw bad(`各排共 ${seats} 座，不能安排 ${total} 人。`, `The rows have ${seats} seats for ${total} people.`)
   let left = total
   return split.map((row) => {
-    const here = Math.min(row, left)
-    left -= here
-    return here
+    const inRow = Math.min(row, left)
+    left -= inRow
+    return inRow
   })
 }
 

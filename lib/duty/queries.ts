@@ -51,16 +51,16 @@ export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<Duty
   const places = await tx.$queryRaw<{ id: string; here: string; since: Date | null; role: string | null }[]>`
     SELECT other.id, own.id AS here, member.since, member.role FROM "Participation" own JOIN "Participation" other USING ("personId")
     LEFT JOIN "DutyMember" member ON member."participationId" = other.id WHERE own.id = ANY(${ids}) ORDER BY member.since`
-  const here = new Map(places.map((place) => [place.id, place.here]))
+  const localIds = new Map(places.map((place) => [place.id, place.here]))
   const [others, leave, presence] = await Promise.all([
-    readShifts(event, { eventId: { not: event.id }, holderId: { in: [...here.keys()] } }, tx),
+    readShifts(event, { eventId: { not: event.id }, holderId: { in: [...localIds.keys()] } }, tx),
     tx.dutyLeave.findMany({ where: { participationId: { in: ids } }, orderBy: { startsAt: "asc" } }),
     presenceOf(event.id, tx),
   ])
   return {
     shifts,
     restMinutes,
-    elsewhere: others.map((shift) => ({ ...shift, note: "", holderId: here.get(shift.holderId ?? "") ?? null })),
+    elsewhere: others.map((shift) => ({ ...shift, note: "", holderId: localIds.get(shift.holderId ?? "") ?? null })),
     members: pool.map(({ participationId: id, role }) => {
       const since = places.find((place) => place.here === id && place.role === role)?.since
       return { id, role: roleOf(role), since: since ? toMinutes(since) : null }

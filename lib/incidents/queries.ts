@@ -22,9 +22,9 @@ export async function troubleOf(eventId: string, tx: Tx = db()): Promise<Trouble
   ])
   return {
     plans,
-    incidents: incidents.map((one) => ({
-      ...one,
-      entries: one.entries.map((entry) => ({
+    incidents: incidents.map((incident) => ({
+      ...incident,
+      entries: incident.entries.map((entry) => ({
         ...entry,
         kind: incidentEntryKind.parse(entry.kind),
         at: toMinutes(entry.at),
@@ -63,7 +63,7 @@ export async function troubleFor(actor: Actor, eventId: string, now: Date) {
     reads,
     me,
     incidents: reads ? incidents : [],
-    openTitles: incidents.filter((one) => !incidentCourse(one, 0).ended).map(({ title }) => title),
+    openTitles: incidents.filter((incident) => !incidentCourse(incident, 0).ended).map(({ title }) => title),
     notes: notes.map((note) => ({ ...note, kind: planNoteKind.parse(note.kind) })),
     withPhoto: new Set(photos.map(({ id }) => id)),
     edits: mayPlanTasks(actor, access.membership),

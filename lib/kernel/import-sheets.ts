@@ -28,7 +28,7 @@ export function foundSheets(
   kindOf: (table: Table, headerRow: number) => string,
 ): SheetInfo[] {
   return tables.map((table, index) => {
-    const choice = choices?.find((one) => one.index === index)
+    const choice = choices?.find((candidate) => candidate.index === index)
     if (choice) {
       const unmapped = Object.keys(choice.mapping).length === 0 && choice.headerRow >= 0
       const mapping = unmapped ? mapColumns(table.rows, choice.headerRow, fields).mapping : choice.mapping

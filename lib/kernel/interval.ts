@@ -22,7 +22,7 @@ export const fromMinutes = (minutes: Minutes): Date => new Date(minutes * 60_000
 export function uncovered(whole: Interval, covers: readonly Interval[]): Interval[] {
   const gaps: Interval[] = []
   let from = whole.from
-  for (const cover of covers.filter((one) => overlaps(one, whole)).sort((a, b) => a.from - b.from)) {
+  for (const cover of covers.filter((span) => overlaps(span, whole)).sort((a, b) => a.from - b.from)) {
     if (cover.from > from) gaps.push({ from, to: cover.from })
     from = Math.max(from, cover.to)
   }

@@ -25,9 +25,9 @@ export type SheetRecord = {
 type Rows = readonly (readonly Cell[])[]
 
 const sameHeading = (a: Cell | undefined, b: Cell | undefined): boolean => {
-  const one = textOf(a)
+  const first = textOf(a)
   const other = textOf(b)
-  return one !== "" && other !== "" && one.length < 100 && normaliseHeader(one) === normaliseHeader(other)
+  return first !== "" && other !== "" && first.length < 100 && normaliseHeader(first) === normaliseHeader(other)
 }
 
 /**
@@ -87,7 +87,9 @@ const PART_OF_DAY = /^(?:上午|中午|下午|晚上)$/
  * row above at or before the first column of the group.
  */
 function timeAbove(above: readonly Cell[], columns: Mapping, others: readonly Mapping[]): Record<string, Cell> {
-  const own = Object.values(columns).filter((column) => !others.some((one) => Object.values(one).includes(column)))
+  const own = Object.values(columns).filter(
+    (column) => !others.some((mapping) => Object.values(mapping).includes(column)),
+  )
   const heading = above.slice(0, Math.min(...own) + 1).findLast((cell) => !isBlank(cell))
   const text = textOf(heading).trim()
   if (PART_OF_DAY.test(text)) return { period: text }
@@ -137,7 +139,7 @@ export function readRows(
   let mappings = sideBySide(rows[headerRow] ?? [], mapping, fields)
   let parts: Record<string, Cell>[] = []
   const findParts = (header: number): void => {
-    const others = (columns: Mapping): Mapping[] => mappings.filter((one) => one !== columns)
+    const others = (columns: Mapping): Mapping[] => mappings.filter((other) => other !== columns)
     parts = mappings.map((columns) => {
       const found = Object.entries(timeAbove(rows[header - 1] ?? [], columns, others(columns)))
       return Object.fromEntries(found.filter(([key]) => unmapped.has(key)))

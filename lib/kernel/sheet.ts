@@ -200,7 +200,7 @@ function assign(
   for (const match of matches) if (!(match.key in mapping) && !taken.has(match.column)) take(match)
   const needed = fields.filter((field) => field.required).map((field) => field.key)
   for (const key of needed) {
-    const match = matches.find((one) => one.key === key && one.grade > 1)
+    const match = matches.find((candidate) => candidate.key === key && candidate.grade > 1)
     const other = match && taken.get(match.column)
     if (key in mapping || !match || !other || needed.includes(other.key)) continue
     delete mapping[other.key]

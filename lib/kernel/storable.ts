@@ -15,11 +15,12 @@ export function unstorable(value: unknown): string[] {
   const seen = new Set<object>()
   const waiting: [path: string, value: unknown][] = [["", value]]
   for (let next = waiting.pop(); next; next = waiting.pop()) {
-    const [path, one] = next
-    if (typeof one === "string" && !isStorable(one)) found.push(path)
-    if (typeof one !== "object" || one === null || ArrayBuffer.isView(one) || seen.has(one)) continue
-    seen.add(one)
-    const entries = one instanceof Map ? [...one] : one instanceof Set ? [...one].entries() : Object.entries(one)
+    const [path, current] = next
+    if (typeof current === "string" && !isStorable(current)) found.push(path)
+    if (typeof current !== "object" || current === null || ArrayBuffer.isView(current) || seen.has(current)) continue
+    seen.add(current)
+    const entries =
+      current instanceof Map ? [...current] : current instanceof Set ? [...current].entries() : Object.entries(current)
     for (const [key, inner] of entries) {
       const name = storable(String(key))
       const place = path === "" ? name : `${path}.${name}`

@@ -34,11 +34,11 @@ export const letterChecks = detailChecks<Part>("letters", ["plan", "event", "now
   letter_behind_plan: ofLetter("blocksGate", "handbook 18, 25", (letter, part) => {
     // Of those that were sent, a later one that amends it has the last word.
     const amended = part.letters.some(
-      (one) =>
-        !callsMeeting(one.kind) &&
-        (one.sentAt ?? 0) >= (letter.sentAt ?? Infinity) &&
-        one.id > letter.id &&
-        (!one.meetingId || one.meetingId === letter.meetingId),
+      (other) =>
+        !callsMeeting(other.kind) &&
+        (other.sentAt ?? 0) >= (letter.sentAt ?? Infinity) &&
+        other.id > letter.id &&
+        (!other.meetingId || other.meetingId === letter.meetingId),
     )
     return (amended ? [] : staleParts(letter, part)).map((what) => ({
       also: plannedParts(part, letter.meetingId)[what],

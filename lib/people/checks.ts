@@ -59,9 +59,9 @@ const ofPersons: DetailChecks<Part> = {
       const doubles = new Set(list.doubles.flat())
       const namesakes = sharing(plan.participants, ({ id, name }) => (doubles.has(id) ? "" : name)).flat()
       return hitForAll(
-        sharing(namesakes, (one) => [one.name, one.groupId, one.sex, one.ethnicity, one.unit].join()).flatMap(
-          ([first]) => first?.name ?? [],
-        ),
+        sharing(namesakes, (person) =>
+          [person.name, person.groupId, person.sex, person.ethnicity, person.unit].join(),
+        ).flatMap(([first]) => first?.name ?? []),
       )
     },
   },

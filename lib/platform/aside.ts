@@ -48,9 +48,9 @@ const asBuffer = (value: unknown): unknown =>
 /** Errors arrive as plain values. */
 function thrown(error: unknown): unknown {
   if (error instanceof Error || typeof error !== "object" || error === null) return error
-  const { name, refusal, ...told } = error as { name?: string; refusal?: Unreadable }
+  const { name, refusal, ...details } = error as { name?: string; refusal?: Unreadable }
   if (name === "UnreadableRecord" && refusal) return new UnreadableRecord(refusal)
-  return Object.assign(new Error(name), told, { name })
+  return Object.assign(new Error(name), details, { name })
 }
 
 /** What the process beside gets. `module`: from the product's root, without its ending; by default aside/tasks.ts. */
@@ -115,7 +115,7 @@ export function runAside<I extends unknown[], O>(
   work: Readonly<Record<string, (...input: I) => Promise<O>>>,
   { writes = false } = {},
 ): (...input: I) => Promise<O> {
-  const [[name, here] = []] = Object.entries(work)
-  if (!name || !here) throw new Error(`nothing of ${module} to run aside`)
-  return async (...input) => (isServer() ? ((await run({ module, name, input }, writes)) as O) : here(...input))
+  const [[name, task] = []] = Object.entries(work)
+  if (!name || !task) throw new Error(`nothing of ${module} to run aside`)
+  return async (...input) => (isServer() ? ((await run({ module, name, input }, writes)) as O) : task(...input))
 }

@@ -21,7 +21,7 @@ function strangersWithin(most: number) {
   const weigh = (bytes: number): void => {
     together += bytes
     if (together <= most) return
-    const greatest = [...senders].reduce((one, other) => (other.bytes > one.bytes ? other : one))
+    const greatest = [...senders].reduce((largest, other) => (other.bytes > largest.bytes ? other : largest))
     leave(greatest)
     greatest.cutOff()
   }
@@ -39,7 +39,7 @@ function strangersWithin(most: number) {
 const sessionOf = (request: IncomingMessage): string | undefined =>
   request.headers.cookie
     ?.split(/; */)
-    .find((one) => one.startsWith(`${SESSION_COOKIE}=`))
+    .find((cookie) => cookie.startsWith(`${SESSION_COOKIE}=`))
     ?.slice(SESSION_COOKIE.length + 1)
 
 function cutOff(request: IncomingMessage, response: ServerResponse): void {

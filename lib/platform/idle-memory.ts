@@ -28,9 +28,9 @@ export function collectWhenIdle(): void {
   let before = performance.eventLoopUtilization()
   let kept = process.memoryUsage.rss()
   repeat("idle_memory", EVERY, async () => {
-    const held = process.memoryUsage.rss()
-    kept = Math.min(kept, held)
-    if (held > kept + GROWN && performance.eventLoopUtilization(before).utilization < RESTING) {
+    const resident = process.memoryUsage.rss()
+    kept = Math.min(kept, resident)
+    if (resident > kept + GROWN && performance.eventLoopUtilization(before).utilization < RESTING) {
       await collect()
       kept = process.memoryUsage.rss()
     }

@@ -6,7 +6,7 @@ const CHUNK = 60
 /** Writes many things a few at a time, and adds up what `write` returns. The next are made while the database stores the last. */
 export async function inChunks<T, R>(
   all: readonly T[],
-  make: (one: T) => R | R[],
+  make: (item: T) => R | R[],
   write: (made: R[]) => Promise<number>,
 ): Promise<number> {
   const chunkAt = (at: number): R[] => all.slice(at, at + CHUNK).flatMap(make)

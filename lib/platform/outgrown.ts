@@ -18,10 +18,10 @@ export function leaveWhenOutgrown(): void {
   const limit = Number(process.env.HUIWU_MEMORY) || standardLimit()
   let over = 0
   const timer = setInterval(() => {
-    const held = Math.round(process.memoryUsage.rss() / MB)
-    over = held > limit ? over + 1 : 0
+    const resident = Math.round(process.memoryUsage.rss() / MB)
+    over = resident > limit ? over + 1 : 0
     if (over !== READINGS) return
-    log.warn("memory.outgrown", { held, limit })
+    log.warn("memory.outgrown", { held: resident, limit })
     process.kill(process.pid, "SIGTERM")
   }, EVERY)
   timer.unref()

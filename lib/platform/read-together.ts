@@ -19,7 +19,7 @@ export function readTogether<Ask, Row>(
       for (const [at, { resolve }] of batch.entries()) resolve(rows.get(at + 1))
     } catch (error) {
       // What one has asked must not fail the others.
-      if (batch.length > 1) await Promise.all(batch.map((one) => send([one])))
+      if (batch.length > 1) await Promise.all(batch.map((request) => send([request])))
       else batch[0]?.reject(error)
     }
   }

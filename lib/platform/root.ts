@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url"
  * because modules of a built server no longer know where their source was.
  */
 export function productRoot(): string {
-  const said = process.env.HUIWU_ROOT
-  if (said) return said
+  const configured = process.env.HUIWU_ROOT
+  if (configured) return configured
   const beside = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "../..")
   return existsSync(path.join(beside, "prisma/schema")) ? beside : process.cwd()
 }

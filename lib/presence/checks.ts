@@ -25,8 +25,8 @@ export const presenceChecks = detailChecks<PlanPart & EventPart & SaidPart>("pre
         const byName = meeting.scopes.flatMap(
           ({ role, participationId }) => ((role === "CHAIR" || role === "SPEAK") && participationId) || [],
         )
-        const away = absentOf(byName, presence, heldOf(meeting)).flatMap((one) =>
-          one.substituteId ? [] : nameOf(one.participationId),
+        const away = absentOf(byName, presence, heldOf(meeting)).flatMap((absence) =>
+          absence.substituteId ? [] : nameOf(absence.participationId),
         )
         const speakers = meeting.agenda
           .flatMap(({ speaker }) => itemsOf(speaker))

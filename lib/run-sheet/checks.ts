@@ -66,7 +66,7 @@ const keyPosts =
   (lacks: (holder?: Participant, backup?: Participant) => boolean) =>
   ({ sheet, meeting, plan }: Read) =>
     (isPlenary(meeting) ? KEY_POSTS : []).flatMap((post) => {
-      const { personId = null, backupId = null } = sheet.crew.find((one) => one.post === post) ?? {}
+      const { personId = null, backupId = null } = sheet.crew.find((member) => member.post === post) ?? {}
       return lacks(listedAs(plan.participants, personId), listedAs(plan.participants, backupId))
         ? { values: { post } }
         : []

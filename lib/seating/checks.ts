@@ -154,8 +154,8 @@ export const stageChecks = detailChecks<StagePart>("seating", ["plan", "event", 
     mendedAt: "meetings",
     find({ plan, stages }) {
       const rostrums = new Map(stages.map(({ meetingId, rostrum }) => [meetingId, rostrum]))
-      const onlyIn = (one: StageFacts["rostrum"], other: StageFacts["rostrum"]) =>
-        one.filter(({ id }) => other.every((person) => person.id !== id))
+      const onlyIn = (first: StageFacts["rostrum"], other: StageFacts["rostrum"]) =>
+        first.filter(({ id }) => other.every((person) => person.id !== id))
       return [...groupedBy(scheduledOf(plan.meetings), ({ roomId }) => roomId).values()].flatMap((inRoom) =>
         inRoom.flatMap((meeting, at) => {
           const before = inRoom[at - 1]

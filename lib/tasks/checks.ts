@@ -216,7 +216,7 @@ const ofPlanning: DetailChecks<Part> = {
           .flatMap((before) => open.get(before) ?? [])
           .filter((before) => status === "DONE" || (open.has(id) && dueAt && before.dueAt && before.dueAt > dueAt))
         if (waited.length === 0) return []
-        const meeting = part.plan.meetings.find((one) => one.id === meetingId)
+        const meeting = part.plan.meetings.find((candidate) => candidate.id === meetingId)
         return hitForAll(
           waited.map((before) => before.title),
           {

@@ -203,7 +203,7 @@ export const roomInput = z.object({
     .array(roomLayout)
     .min(1)
     .max(12)
-    .refine((all) => new Set(all.map((one) => one.layout)).size === all.length),
+    .refine((all) => new Set(all.map((setup) => setup.layout)).size === all.length),
   equipment: z.array(line(30).min(1)).max(40).default([]),
   /** Minutes after local midnight. */
   opensAt: z.number().int().min(0).max(1439).default(0),

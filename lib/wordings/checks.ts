@@ -98,9 +98,9 @@ export const wordingChecks = detailChecks<Part>("wordings", ["plan", "event", "t
     find: (part) =>
       groundsOf(part).flatMap(({ id, kind, text, meeting }) => {
         if (kind !== "script" || !meeting) return []
-        const said = gist(text)
+        const textGist = gist(text)
         return hitForAll(
-          meeting.agenda.map(({ title }) => title).filter((title) => !said.includes(gist(title))),
+          meeting.agenda.map(({ title }) => title).filter((title) => !textGist.includes(gist(title))),
           { meeting, also: id },
         )
       }),

@@ -21,7 +21,7 @@ export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fie
     if (wordingId && before?.revision !== revision) return refuse({ code: "changed_meanwhile" })
     if (fields.meetingId && (await tx.meeting.count({ where: { id: fields.meetingId, eventId } })) === 0)
       return refuse({ code: "no_such_meeting" })
-    if (all.reduce((sum, one) => sum + (one === before ? 0 : one.text.length), fields.text.length) > MOST)
+    if (all.reduce((sum, wording) => sum + (wording === before ? 0 : wording.text.length), fields.text.length) > MOST)
       return refuse({ code: "wordings_too_long", most: MOST })
     const id = wordingId ?? newId()
     if (fields.text === "") await tx.wording.deleteMany({ where: { id } })

@@ -9,7 +9,7 @@ import { boardDays } from "./board-range"
 /** What finding a room on this day needs: everything in all rooms, in the week of the day and the week after. */
 export async function finderWeek(actor: UserActor, day: string, locale: Locale) {
   const settings = await officeSettingsOf()
-  const days = [day, shiftDay(day, 7)].flatMap((one) => boardDays("week", one, settings, locale))
+  const days = [day, shiftDay(day, 7)].flatMap((date) => boardDays("week", date, settings, locale))
   const [entries, travel] = await Promise.all([
     roomsWeek(actor, days[0]?.from ?? 0, days.at(-1)?.to ?? 0),
     travelMinutes(actor),

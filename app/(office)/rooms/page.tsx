@@ -44,11 +44,11 @@ export default async function RoomsPage({
     .map((venue) => ({ ...venue, rooms: venue.rooms.filter((room) => room.capacity >= query.seats) }))
     .filter((venue) => venue.rooms.length > 0 && (query.venue === "" || venue.id === query.venue))
   const rooms = shown.flatMap((venue) => venue.rooms)
-  const room = rooms.find((one) => one.id === query.room) ?? rooms[0]
+  const room = rooms.find((candidate) => candidate.id === query.room) ?? rooms[0]
   const days = boardDays(query.view, day, settings, locale as Locale)
   const first = days[0]
   const last = days.at(-1)
-  const wanted = query.view === "room" ? (room ? [room.id] : []) : rooms.map((one) => one.id)
+  const wanted = query.view === "room" ? (room ? [room.id] : []) : rooms.map((candidate) => candidate.id)
   const entries = await roomsWeek(actor, first?.from ?? 0, last?.to ?? 0, wanted)
   const span =
     first === last

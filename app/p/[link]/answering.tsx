@@ -21,7 +21,7 @@ type Props = {
 /** 回执与请假: answers the notice about the plan, or asks for leave from a part of it. */
 export function Answering({ words, link, part, days, receipt, now, chosen }: Props) {
   const { zone } = part.event
-  const held = days.map(({ day, entries }) => ({
+  const meetingDays = days.map(({ day, entries }) => ({
     day,
     meetings: entries
       .filter((entry) => !entry.cancelled)
@@ -32,7 +32,7 @@ export function Answering({ words, link, part, days, receipt, now, chosen }: Pro
         endsAt: new Date(endsAt),
       })),
   }))
-  const choices = leaveChoices(held, zone, now)
+  const choices = leaveChoices(meetingDays, zone, now)
   const known = choices.some((day) => day.choices.some(({ value }) => value === chosen)) ? chosen : undefined
   const parts = { days: choices, chosen: known, rules: part.event.settings.attendance }
   const version = part.version?.number ?? 0

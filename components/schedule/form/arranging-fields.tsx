@@ -7,8 +7,8 @@ import type { MeetingPlan, WaitsFor } from "@/lib/meetings/schema"
 import type { Scene } from "../scene"
 import { type Arranging, arrangingOf } from "./arranging"
 
-const toggled = (all: readonly string[], one: string): string[] =>
-  all.includes(one) ? all.filter((other) => other !== one) : [...all, one]
+const toggled = (all: readonly string[], value: string): string[] =>
+  all.includes(value) ? all.filter((other) => other !== value) : [...all, value]
 const whole = (text: string): number => Math.max(0, Math.floor(Number(text) || 0))
 
 /** 编排要求: length while unscheduled, equipment, allowed days, meetings to follow, and whether it is fixed. */
@@ -63,7 +63,7 @@ export function ArrangingFields({
           onChange={(allowedDays) => put({ allowedDays })}
         />
         <WaitFields
-          meetings={scene.plan.meetings.filter((one) => one.id !== meeting?.id && !one.cancelled)}
+          meetings={scene.plan.meetings.filter((other) => other.id !== meeting?.id && !other.cancelled)}
           waits={value.waitsFor}
           onChange={(waitsFor) => put({ waitsFor })}
         />
@@ -114,14 +114,14 @@ function WaitFields({
   onChange: (next: WaitsFor[]) => void
 }) {
   const t = useTranslations("board.form")
-  const free = meetings.filter((one) => !waits.some((wait) => wait.meetingId === one.id))
+  const free = meetings.filter((meeting) => !waits.some((wait) => wait.meetingId === meeting.id))
   const set = (at: number, part: Partial<WaitsFor>) =>
     onChange(waits.map((wait, index) => (index === at ? { ...wait, ...part } : wait)))
   return (
     <fieldset className="m-0 border-0 p-0 sm:col-span-6">
       <legend className="mb-1 text-[14px] text-ink-2">{t("waitsFor")}</legend>
       {waits.map((wait, at) => {
-        const title = meetings.find((one) => one.id === wait.meetingId)?.title ?? ""
+        const title = meetings.find((meeting) => meeting.id === wait.meetingId)?.title ?? ""
         return (
           <div key={wait.meetingId} className="mb-2 flex flex-wrap items-end gap-2">
             <span className="min-w-0 flex-1 self-center">{title}</span>
@@ -165,9 +165,9 @@ function WaitFields({
         }
       >
         <option value="">{t("waitAdd")}</option>
-        {free.map((one) => (
-          <option key={one.id} value={one.id}>
-            {[one.code, one.title].filter(Boolean).join(" ")}
+        {free.map((meeting) => (
+          <option key={meeting.id} value={meeting.id}>
+            {[meeting.code, meeting.title].filter(Boolean).join(" ")}
           </option>
         ))}
       </SelectField>

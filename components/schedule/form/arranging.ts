@@ -14,6 +14,6 @@ export const arrangingOf = (meeting: MeetingPlan | null, meetings: readonly Meet
   minutes: meeting?.minutes ?? null,
   equipment: [...(meeting?.equipment ?? [])],
   allowedDays: [...(meeting?.allowedDays ?? [])],
-  waitsFor: (meeting?.waitsFor ?? []).filter((wait) => meetings.some((one) => one.id === wait.meetingId)),
+  waitsFor: (meeting?.waitsFor ?? []).filter((wait) => meetings.some((other) => other.id === wait.meetingId)),
   pinned: meeting?.pinned ?? false,
 })

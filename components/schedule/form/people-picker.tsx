@@ -35,7 +35,7 @@ export function PeoplePicker({
   const t = useTranslations("schedule")
   const words = useTranslations("meetings")
   const [query, setQuery] = useState("")
-  const chosen = new Set(picked.map((one) => one.participationId))
+  const chosen = new Set(picked.map((pick) => pick.participationId))
   const byId = new Map(people.map((person) => [person.id, person]))
   const wanted = query.trim()
   const matches =
@@ -49,27 +49,27 @@ export function PeoplePicker({
     <fieldset className="m-0 border-0 p-0 sm:col-span-6">
       <legend className="mb-1 text-[14px] text-ink-2">{t("picker.title")}</legend>
       <div className="flex flex-wrap items-end gap-2">
-        {picked.map((one) => (
-          <span key={`${one.role}${one.participationId}`} className={chip}>
-            {nameOf(one.participationId)}
-            <span className="text-[13px] text-ink-2">{t(`picker.roles.${one.role}`)}</span>
-            {one.role === "ATTEND" ? (
+        {picked.map((pick) => (
+          <span key={`${pick.role}${pick.participationId}`} className={chip}>
+            {nameOf(pick.participationId)}
+            <span className="text-[13px] text-ink-2">{t(`picker.roles.${pick.role}`)}</span>
+            {pick.role === "ATTEND" ? (
               <button
                 type="button"
-                aria-pressed={one.optional}
-                aria-label={t("picker.optionalOf", { name: nameOf(one.participationId) })}
+                aria-pressed={pick.optional}
+                aria-label={t("picker.optionalOf", { name: nameOf(pick.participationId) })}
                 onClick={() =>
-                  onChange(picked.map((other) => (other === one ? { ...one, optional: !one.optional } : other)))
+                  onChange(picked.map((other) => (other === pick ? { ...pick, optional: !pick.optional } : other)))
                 }
-                className={`min-h-6 rounded-sm border px-1.5 text-[13px] ${one.optional ? "border-ink bg-ink text-white" : "border-line bg-white text-ink-2"}`}
+                className={`min-h-6 rounded-sm border px-1.5 text-[13px] ${pick.optional ? "border-ink bg-ink text-white" : "border-line bg-white text-ink-2"}`}
               >
                 {t("picker.optional")}
               </button>
             ) : null}
             <button
               type="button"
-              aria-label={t("picker.remove", { name: nameOf(one.participationId) })}
-              onClick={() => onChange(picked.filter((other) => other !== one))}
+              aria-label={t("picker.remove", { name: nameOf(pick.participationId) })}
+              onClick={() => onChange(picked.filter((other) => other !== pick))}
               className="h-6 w-6 border-0 bg-transparent text-ink-2"
             >
               ×

@@ -31,7 +31,7 @@ export function useMeetingForm(
   const change = useAction(actions.update, { done: t("form.saved"), onDone: onSaved })
   const refusal = creation.refusal ?? change.refusal
   const without = scopesNotInWords(meeting, rosterOfPeople(plan.participants))
-    .filter((item) => !brought.some((one) => sameItem(one, item)))
+    .filter((item) => !brought.some((other) => sameItem(other, item)))
     .map(({ role, kind, ref }) => ({ role, kind, ref }))
 
   return {

@@ -19,34 +19,36 @@ const elsewhere = (target: EventTarget | null): boolean =>
  */
 export function attachKeys(root: HTMLElement, hand: HandStore, ground: () => Ground, acts: () => HandActs): () => void {
   const putDown = (): void => {
-    const held = hand.get()
+    const inHand = hand.get()
     hand.set(null)
-    if (held && !isSamePlace(held.spot, held.meeting)) acts().putDown(held)
-    else if (held) acts().say("back", held.meeting.title)
+    if (inHand && !isSamePlace(inHand.spot, inHand.meeting)) acts().putDown(inHand)
+    else if (inHand) acts().say("back", inHand.meeting.title)
   }
   const back = (): void => {
-    const held = hand.get()
+    const inHand = hand.get()
     hand.set(null)
-    if (held) acts().say("back", held.meeting.title)
+    if (inHand) acts().say("back", inHand.meeting.title)
   }
   const carried = (event: KeyboardEvent): boolean => {
-    const held = hand.get()
-    if (held?.by !== "keys") return false
+    const inHand = hand.get()
+    if (inHand?.by !== "keys") return false
     if (event.key === "Enter") putDown()
     else if (event.key === "Escape") back()
     else {
       const { roomIds, days, zone, today } = ground()
       const { key, shiftKey: shift, ctrlKey, metaKey, altKey: alt } = event
-      const length = lengthOf(held.meeting)
+      const length = lengthOf(inHand.meeting)
       const spot = keyed(
-        held.spot,
+        inHand.spot,
         { key, shift, ctrl: ctrlKey || metaKey, alt },
         { roomIds, days, zone, dayFrom: today.from, length },
       )
       if (!spot) return false
-      if (!isSamePlace(spot, held.spot)) hand.set({ ...held, spot })
+      if (!isSamePlace(spot, inHand.spot)) hand.set({ ...inHand, spot })
       if (key === "PageUp" || key === "PageDown") {
-        const day = days.find((one) => spot.from !== null && spot.from >= one.from && spot.from < one.to)
+        const day = days.find(
+          (candidate) => spot.from !== null && spot.from >= candidate.from && spot.from < candidate.to,
+        )
         if (day) acts().visit(day.iso)
       }
     }

@@ -65,21 +65,21 @@ function dragOf(root: HTMLElement, hand: HandStore, taken: Taken, ground: () => 
     },
     onMove: (at) => {
       hand.point(at)
-      const held = hand.get()
-      if (!held) return
+      const inHand = hand.get()
+      if (!inHand) return
       const over = grip === "move" ? dropUnder(at) : null
       const iso = over?.closest<HTMLElement>("[data-day]")?.dataset.day ?? ""
       if (spring?.iso !== iso) {
         clearTimeout(spring?.timer)
         spring = iso === "" ? null : { iso, timer: setTimeout(() => acts().visit(iso), SPRING) }
       }
-      const spot = spotAt(root, { ...taken, at }, held.spot, ground())
-      if (!isSamePlace(spot, held.spot)) hand.set({ ...held, spot })
+      const spot = spotAt(root, { ...taken, at }, inHand.spot, ground())
+      if (!isSamePlace(spot, inHand.spot)) hand.set({ ...inHand, spot })
     },
     onDrop: () => {
-      const held = hand.get()
+      const inHand = hand.get()
       hand.set(null)
-      if (held) acts().putDown(held)
+      if (inHand) acts().putDown(inHand)
     },
     onCancel: () => hand.set(null),
     onEnd: () => clearTimeout(spring?.timer),

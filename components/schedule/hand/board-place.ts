@@ -98,9 +98,9 @@ export function spotAt(
   const timed = isTimed(now) ? now : isTimed(meeting) ? { ...now, from: meeting.from, to: meeting.to } : null
   const dayName = over.closest<HTMLElement>("[data-day]")?.dataset.day
   if (dayName !== undefined) {
-    const day = ground.days.find((one) => one.iso === dayName)
+    const day = ground.days.find((candidate) => candidate.iso === dayName)
     const start = timed ?? { ...now, from: ground.today.from + 9 * 60, to: ground.today.from + 9 * 60 + length }
-    const old = ground.days.find((one) => start.from >= one.from && start.from < one.to)
+    const old = ground.days.find((candidate) => start.from >= candidate.from && start.from < candidate.to)
     return day ? onDay(start, day, old, ground.zone) : now
   }
   const roomId = rowRoom(over)

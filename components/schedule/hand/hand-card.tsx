@@ -21,14 +21,14 @@ const SHOWN = 4
  */
 export function HandCard({ scene }: { scene: Scene }) {
   const t = useTranslations("board")
-  const held = useHand(scene.hand)
+  const inHand = useHand(scene.hand)
   const card = useRef<HTMLDivElement>(null)
   const fitWords = useFitWords(scene)
   const linesOf = useTouchLines()
-  const byPointer = held?.by === "pointer"
+  const byPointer = inHand?.by === "pointer"
 
   // The card's height changes with its text.
-  const spotKey = held ? `${held.spot.roomId} ${held.spot.from} ${held.spot.to}` : ""
+  const spotKey = inHand ? `${inHand.spot.roomId} ${inHand.spot.from} ${inHand.spot.to}` : ""
   useLayoutEffect(() => {
     const element = card.current
     if (!element || !byPointer || spotKey === "") return
@@ -42,17 +42,19 @@ export function HandCard({ scene }: { scene: Scene }) {
     })
   }, [byPointer, scene.hand, spotKey])
 
-  if (!held) return null
-  const { spot, meeting } = held
-  const findings = scene.judgement.findings(held)
+  if (!inHand) return null
+  const { spot, meeting } = inHand
+  const findings = scene.judgement.findings(inHand)
   const bad = findings.some(blocksPublishing)
-  const fit = spot.roomId ? scene.judgement.fit(held, spot.roomId) : null
-  const people = scene.judgement.people(held)
+  const fit = spot.roomId ? scene.judgement.fit(inHand, spot.roomId) : null
+  const people = scene.judgement.people(inHand)
   const touched = [
     ...(people > 0 ? [t("touches.people", { count: people })] : []),
-    ...linesOf(scene.judgement.touches(held), scene.publishedVersion),
+    ...linesOf(scene.judgement.touches(inHand), scene.publishedVersion),
   ]
-  const day = isTimed(spot) ? scene.days.find((one) => spot.from >= one.from && spot.from < one.to) : undefined
+  const day = isTimed(spot)
+    ? scene.days.find((candidate) => spot.from >= candidate.from && spot.from < candidate.to)
+    : undefined
   const where = isTimed(spot)
     ? `${scene.roomName(spot.roomId)} ${day && day.iso !== scene.today.iso ? `${day.label} ` : ""}${scene.timeAt(spot.from)}–${scene.timeAt(spot.to)}`
     : t("tray.title")

@@ -27,11 +27,11 @@ export function HandGhost({
   height: number
 }) {
   const t = useTranslations("board")
-  const held = useHand(scene.hand)
+  const inHand = useHand(scene.hand)
   const ghost = useRef<HTMLDivElement>(null)
-  const findings = held ? scene.judgement.findings(held) : []
-  const meetingId = held?.meeting.id ?? ""
-  const against = held
+  const findings = inHand ? scene.judgement.findings(inHand) : []
+  const meetingId = inHand?.meeting.id ?? ""
+  const against = inHand
     ? findings
         .filter(blocksPublishing)
         .flatMap((finding) => [...meetingsIn(finding)])
@@ -39,7 +39,7 @@ export function HandGhost({
         .sort()
         .join(" ")
     : ""
-  const spot = held?.spot
+  const spot = inHand?.spot
 
   useLayoutEffect(() => {
     const sheet = ghost.current?.parentElement
@@ -75,7 +75,7 @@ export function HandGhost({
     if (scene.hand.get()?.by === "keys") element.scrollIntoView({ block: "nearest", inline: "nearest" })
   }, [spot, from, scale, names, scene.hand])
 
-  if (!held || !spot) return null
+  if (!inHand || !spot) return null
   const bad = findings.some(blocksPublishing)
   const room = spot.roomId === null ? undefined : scene.words.prepared.rooms.get(spot.roomId)
   const before = (room?.setUpMinutes ?? 0) * scale
@@ -93,10 +93,10 @@ export function HandGhost({
       <div
         className={`absolute inset-0 overflow-hidden rounded-md border-2 border-dashed px-2 py-1 text-[13px] leading-snug ${bad ? "board-hatch border-seal bg-seal-soft text-seal" : "border-pine bg-pine-soft text-pine"}`}
       >
-        <span className="block truncate font-medium">{held.meeting.title}</span>
+        <span className="block truncate font-medium">{inHand.meeting.title}</span>
         <span className="block truncate">
           {isTimed(spot) ? `${scene.timeAt(spot.from)}–${scene.timeAt(spot.to)}` : ""}{" "}
-          {held.by === "pointer" ? t(bad ? "dropBad" : "dropGood") : ""}
+          {inHand.by === "pointer" ? t(bad ? "dropBad" : "dropGood") : ""}
         </span>
       </div>
     </div>

@@ -8,12 +8,12 @@ import { useHand } from "./use-held"
 /** The same information for screen readers: the new place, and whether it fits. */
 export function HandWords({ scene, news }: { scene: Scene; news: string }) {
   const t = useTranslations("board")
-  const held = useHand(scene.hand)
+  const inHand = useHand(scene.hand)
   let words = news
-  if (held?.by === "keys" && held.spot !== null) {
-    const { spot, meeting } = held
+  if (inHand?.by === "keys" && inHand.spot !== null) {
+    const { spot, meeting } = inHand
     const moved = spot.from !== meeting.from || spot.to !== meeting.to || spot.roomId !== meeting.roomId
-    const findings = scene.judgement.findings(held)
+    const findings = scene.judgement.findings(inHand)
     const verdict = findings.length === 0 ? t("fits") : findings.map(scene.words.finding).join(t("fit.semicolon"))
     if (!isTimed(spot)) words = t("spokenTray", { title: meeting.title })
     else if (moved)

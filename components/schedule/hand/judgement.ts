@@ -74,19 +74,19 @@ export function judgementOf(prepared: Prepared, bound: BoundByMeeting): Judgemen
       if (!fit || fit.verdict === "fits") return null
       const against = fit.against.filter((reason) => reason.code !== "roomy")
       if (against.length === 0) return null
-      const said = `${fit.verdict} ${JSON.stringify(against)}`
+      const signature = `${fit.verdict} ${JSON.stringify(against)}`
       const known = hints.get(roomId)
-      if (known?.said === said) return known.hint
+      if (known?.said === signature) return known.hint
       const hint = { verdict: fit.verdict, against }
-      hints.set(roomId, { said, hint })
+      hints.set(roomId, { said: signature, hint })
       return hint
     },
     ready(meeting) {
-      const one = meeting ?? prepared.plan.meetings.find(({ from, cancelled }) => from !== null && !cancelled)
-      if (!one) return
-      const held: Hand = { meeting: one, grip: "move", by: "keys", spot: placeOfMeeting(one) }
-      judgement.findings(held)
-      if (one.roomId !== null) judgement.fit(held, one.roomId)
+      const sample = meeting ?? prepared.plan.meetings.find(({ from, cancelled }) => from !== null && !cancelled)
+      if (!sample) return
+      const inHand: Hand = { meeting: sample, grip: "move", by: "keys", spot: placeOfMeeting(sample) }
+      judgement.findings(inHand)
+      if (sample.roomId !== null) judgement.fit(inHand, sample.roomId)
     },
   }
   return judgement

@@ -4,7 +4,7 @@
  */
 export function neighbour(root: HTMLElement, from: HTMLElement, key: string): HTMLElement | null {
   const all = Array.from(root.querySelectorAll<HTMLElement>("[data-meeting]"))
-  const here = from.getBoundingClientRect()
+  const origin = from.getBoundingClientRect()
   const rowOf = (element: HTMLElement) => element.closest("[data-room]") ?? element.closest("[data-tray]")
   const row = rowOf(from)
   const sideways = key === "ArrowLeft" || key === "ArrowRight"
@@ -14,8 +14,8 @@ export function neighbour(root: HTMLElement, from: HTMLElement, key: string): HT
     if (element === from || (rowOf(element) === row) !== sideways) continue
     const there = element.getBoundingClientRect()
     if (there.width === 0) continue
-    const across = there.left - here.left
-    const down = there.top - here.top
+    const across = there.left - origin.left
+    const down = there.top - origin.top
     const ahead = sideways ? across || down : down
     if (back ? ahead >= 0 : ahead <= 0) continue
     const far = sideways ? Math.abs(across) + Math.abs(down) / 10 : Math.abs(down) * 1000 + Math.abs(across)

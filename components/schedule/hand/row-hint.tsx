@@ -14,8 +14,8 @@ const nothing = (): Hint | null => null
 export function RowHint({ scene, roomId }: { scene: Scene; roomId: string }) {
   // Re-renders only when the hint changes, because equal hints are the same object.
   const hintNow = () => {
-    const held = scene.hand.get()
-    return held && held.spot.roomId !== roomId ? scene.judgement.hint(held, roomId) : null
+    const inHand = scene.hand.get()
+    return inHand && inHand.spot.roomId !== roomId ? scene.judgement.hint(inHand, roomId) : null
   }
   const hint = useSyncExternalStore(scene.hand.subscribe, hintNow, nothing)
   return hint && <Said scene={scene} hint={hint} />

@@ -37,7 +37,7 @@ export function useWeekHand(box: RefObject<HTMLElement | null>, scene: Scene, ho
     const week = () => latest.current
     const letGo = [attachDrag(element, (event) => dragOf(element, event, week)), attachWeekKeys(element, week)]
     return () => {
-      for (const one of letGo) one()
+      for (const release of letGo) release()
     }
   }, [box])
 }
@@ -49,11 +49,11 @@ function meetingUnder(target: EventTarget | null, { plan, editable }: Scene) {
 }
 
 function putDown({ hand, place }: Scene): void {
-  const held = hand.get()
+  const inHand = hand.get()
   hand.set(null)
-  if (!held || !isTimed(held.spot) || isSamePlace(held.spot, held.meeting)) return
-  const { roomId, from, to } = held.spot
-  place({ meetingId: held.meeting.id, roomId, from, to }, held.meeting.revision)
+  if (!inHand || !isTimed(inHand.spot) || isSamePlace(inHand.spot, inHand.meeting)) return
+  const { roomId, from, to } = inHand.spot
+  place({ meetingId: inHand.meeting.id, roomId, from, to }, inHand.meeting.revision)
 }
 
 function dragOf(box: HTMLElement, event: PointerEvent, week: () => Week): Drag | null {
@@ -68,18 +68,18 @@ function dragOf(box: HTMLElement, event: PointerEvent, week: () => Week): Drag |
     onLift: () => hand.set({ meeting, grip, by: "pointer", spot: placeOfMeeting(meeting) }),
     onMove: (at) => {
       hand.point(at)
-      const held = hand.get()
-      if (!held || !isTimed(held.spot)) return
+      const inHand = hand.get()
+      if (!inHand || !isTimed(inHand.spot)) return
       const { scene, hours, scale } = week()
-      const column = Array.from(box.querySelectorAll<HTMLElement>("[data-column]")).find((one) => {
-        const { left, right } = one.getBoundingClientRect()
+      const column = Array.from(box.querySelectorAll<HTMLElement>("[data-column]")).find((element) => {
+        const { left, right } = element.getBoundingClientRect()
         return at.x >= left && at.x < right
       })
       const day = scene.days.find(({ iso }) => iso === column?.dataset.column)
       if (!column || !day) return
       const minute = day.from + hours.from + (at.y - grab - column.getBoundingClientRect().top) / scale
-      const spot = placeAt(held.spot, grip, minute, lengthOf(meeting))
-      if (!isSamePlace(spot, held.spot)) hand.set({ ...held, spot })
+      const spot = placeAt(inHand.spot, grip, minute, lengthOf(meeting))
+      if (!isSamePlace(spot, inHand.spot)) hand.set({ ...inHand, spot })
     },
     onDrop: () => putDown(week().scene),
     onCancel: () => hand.set(null),
@@ -91,14 +91,14 @@ function attachWeekKeys(box: HTMLElement, week: () => Week): () => void {
   const carried = (event: KeyboardEvent): boolean => {
     const { scene } = week()
     const { hand, days, plan, today } = scene
-    const held = hand.get()
-    if (held?.by !== "keys" || !isTimed(held.spot)) return false
+    const inHand = hand.get()
+    if (inHand?.by !== "keys" || !isTimed(inHand.spot)) return false
     const key = TURNED[event.key]
     if (key !== undefined) {
       const { shiftKey: shift, ctrlKey, metaKey, altKey: alt } = event
-      const ground = { roomIds: [], days, zone: plan.zone, dayFrom: today.from, length: lengthOf(held.meeting) }
-      const spot = keyed(held.spot, { key, shift, ctrl: ctrlKey || metaKey, alt }, ground)
-      if (spot) hand.set({ ...held, spot })
+      const ground = { roomIds: [], days, zone: plan.zone, dayFrom: today.from, length: lengthOf(inHand.meeting) }
+      const spot = keyed(inHand.spot, { key, shift, ctrl: ctrlKey || metaKey, alt }, ground)
+      if (spot) hand.set({ ...inHand, spot })
     } else if (event.key === "Enter") putDown(scene)
     else if (event.key === "Escape") hand.set(null)
     else return false

@@ -73,8 +73,8 @@ export function carrying({ get, set }: HandStore, now: () => HandWorld, { asBloc
   const unseat = (ids: readonly string[]) => {
     const { index, make, t } = now()
     const leaving = ids.flatMap((id) => {
-      const here = index.placeOf.get(id)
-      return here && !here.locked ? [here] : []
+      const current = index.placeOf.get(id)
+      return current && !current.locked ? [current] : []
     })
     const [first] = leaving
     if (!first) return

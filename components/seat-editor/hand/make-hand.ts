@@ -54,7 +54,7 @@ export function makeHand(store: HandStore, now: () => HandWorld) {
   return {
     store,
     setTool: (tool: Tool) => set({ tool }),
-    say: (said: string) => set({ said }),
+    say: (announcement: string) => set({ said: announcement }),
     ...chosen,
     ...carried,
     onSeat,

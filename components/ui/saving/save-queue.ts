@@ -44,7 +44,9 @@ export function makeSaveQueue<Step, Answer>(doors: () => SaveDoors<Step, Answer>
       change([...sent, waiting])
       const saved = last.then(async () => {
         const answer = await doors().save(step)
-        answered(sent.flatMap((one) => (one === waiting ? (answer === null ? [] : [{ step, answer }]) : [one])))
+        answered(
+          sent.flatMap((pending) => (pending === waiting ? (answer === null ? [] : [{ step, answer }]) : [pending])),
+        )
         return answer
       })
       last = saved

@@ -38,7 +38,9 @@ export async function absencesFor(actor: Actor, eventId: string, now: Date, only
     .sort((a, b) => gravity(b) - gravity(a))
     .map((proposal) => ({
       ...proposal,
-      decision: decisions.find((one) => one.personId === proposal.person && one.proposalKey === proposal.key),
+      decision: decisions.find(
+        (decision) => decision.personId === proposal.person && decision.proposalKey === proposal.key,
+      ),
     }))
   return { event, today, people, records, proposals, decisions }
 }

@@ -102,10 +102,10 @@ function breaches(
       : window === "year" && yearOf(a) !== yearOf(b),
   )
   if (!attendedBelow) return groups.filter((group) => group.length >= times)
-  const held = records.filter(concerns)
+  const relevant = records.filter(concerns)
   return groups.filter((group) => {
     const year = window === "year" && group[0] ? yearOf(group[0]) : ""
-    const due = held.filter(({ date }) => date.startsWith(year)).length
+    const due = relevant.filter(({ date }) => date.startsWith(year)).length
     const telling = due >= times || (year !== "" && on >= `${year}-12-31`)
     return telling && (due - group.length) * attendedBelow[1] < due * attendedBelow[0]
   })

@@ -57,7 +57,7 @@ export function attendanceStatistics<P extends Somebody>(
     byPerson: reportTable(
       t("byPerson"),
       [[t("column.name"), 8], [t("column.group"), 8], ...columns],
-      people.map((one) => [one.name, one.groupName, ...figures([one])]),
+      people.map((person) => [person.name, person.groupName, ...figures([person])]),
     ),
   }
 }

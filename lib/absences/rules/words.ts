@@ -14,7 +14,7 @@ export function absenceRuleText(
 ): string {
   const about = {
     meetings: listed(
-      categories.map((one) => t(`category.${one}`)),
+      categories.map((category) => t(`category.${category}`)),
       locale,
     ),
     window: t(`window.${window}`),
@@ -31,7 +31,7 @@ export const conversionTexts = (set: AbsenceRuleSet, t: Say<"absences">, locale:
     t("rule.session", {
       times,
       meetings: listed(
-        categories.map((one) => t(`category.${one}`)),
+        categories.map((category) => t(`category.${category}`)),
         locale,
       ),
     }),

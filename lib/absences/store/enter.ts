@@ -96,10 +96,10 @@ export async function importRecords(
       const [only, other] =
         all.length === 1
           ? all
-          : all.filter((one) =>
+          : all.filter((person) =>
               unit === ""
-                ? nameKey(one.name) === nameKey(name) && one.name !== one.plainName
-                : one.unit === unit || one.groupName.startsWith(unit),
+                ? nameKey(person.name) === nameKey(name) && person.name !== person.plainName
+                : person.unit === unit || person.groupName.startsWith(unit),
             )
       if (!only || other) return refuse({ code: "attendance_person_unclear", sheet, row, name, count: all.length })
       records.push({ ...record, person: only.personId })
@@ -116,7 +116,7 @@ export async function importRecords(
     return accept({
       written: written.value,
       known: records.length - written.value,
-      assumed: records.filter((one) => one.assumed).length,
+      assumed: records.filter((record) => record.assumed).length,
       skipped: read.value.skipped,
     })
   })

@@ -24,9 +24,9 @@ const LETTERS: Readonly<Record<string, string>> = {
 }
 
 const isNeighbour = (from: string, to: string): boolean => {
-  const one = KEYS.get(from)
+  const key = KEYS.get(from)
   const other = KEYS.get(to)
-  return !!one && !!other && from !== to && Math.abs(one.row - other.row) <= 1 && Math.abs(one.x - other.x) <= 1
+  return !!key && !!other && from !== to && Math.abs(key.row - other.row) <= 1 && Math.abs(key.x - other.x) <= 1
 }
 const stepOf = (from: string, to: string): number => (to.codePointAt(0) ?? 0) - (from.codePointAt(0) ?? 0)
 

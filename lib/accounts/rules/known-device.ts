@@ -20,6 +20,6 @@ export function rememberDevice(cookie: string, loginName: string, key: Buffer, f
   const [given = "", ...marks] = cookie.split(".")
   const id = /^[\w-]{16}$/.test(given) ? given : fresh
   const mark = markOf(id, loginName, key)
-  const others = id === given ? marks.filter((one) => one !== mark && /^[\w-]{22}$/.test(one)) : []
+  const others = id === given ? marks.filter((other) => other !== mark && /^[\w-]{22}$/.test(other)) : []
   return [id, mark, ...others.slice(0, MOST_ACCOUNTS - 1)].join(".")
 }

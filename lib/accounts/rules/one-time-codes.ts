@@ -26,7 +26,7 @@ export function codeAt(secret: Buffer, step: number): string {
 export function stepOf(typed: string, secret: Buffer, now: Date): number | null {
   const code = typed.normalize("NFKC").replace(/\s/g, "")
   const step = stepAt(now)
-  return [step, step - 1, step + 1].find((one) => codeAt(secret, one) === code) ?? null
+  return [step, step - 1, step + 1].find((candidate) => codeAt(secret, candidate) === code) ?? null
 }
 
 /** The address in the QR code that authenticator apps read. */

@@ -50,8 +50,8 @@ async function openPerson(tx: Tx, actor: Actor, personId: string): Promise<Opene
   })
   const memberships = person?.participations.map(({ event }) => event.members[0] ?? null) ?? []
   const administers = actor.kind === "system" || (actor.kind === "user" && actor.role === "ADMINISTRATOR")
-  if (!person || (!administers && !memberships.some((one) => one !== null))) return missing
-  if (!memberships.every((one) => mayIssueLinks(actor, one))) return refuse({ code: "not_allowed" })
+  if (!person || (!administers && !memberships.some((membership) => membership !== null))) return missing
+  if (!memberships.every((membership) => mayIssueLinks(actor, membership))) return refuse({ code: "not_allowed" })
   return accept({ eventId: null, title: person.name })
 }
 

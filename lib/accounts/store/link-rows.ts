@@ -83,7 +83,7 @@ export async function linkPathsNow(participationIds: string[]): Promise<Map<stri
   if (participationIds.length === 0) return new Map()
   const holders = await db().participation.findMany({ where: { id: { in: participationIds } }, select: HOLDER })
   const links: IssuedLink[] = []
-  for (const holder of holders.filter((one) => one.links.length > 0))
+  for (const holder of holders.filter((candidate) => candidate.links.length > 0))
     links.push(...[printableLink(holder) ?? (await makeLinks(db(), [holder]))].flat())
   return new Map(links.map(({ participationId, path }) => [participationId, path]))
 }

@@ -19,7 +19,7 @@ export async function signInByProvider(name: string, from: Visitor): Promise<Ope
     const email = { equals: loginName, mode: "insensitive" } as const
     const found = await tx.user.findMany({ where: { disabledAt: null, OR: [{ loginName }, { email }] }, take: 3 })
     // Two accounts may share an address; then only the login name tells them apart.
-    const user = found.find((one) => one.loginName === loginName) ?? (found.length === 1 ? found[0] : undefined)
+    const user = found.find((account) => account.loginName === loginName) ?? (found.length === 1 ? found[0] : undefined)
     if (!user) return null
     await tx.$executeRaw`SELECT 1 FROM "User" WHERE id = ${user.id} FOR UPDATE`
     const actor = { kind: "user", id: user.id, name: user.displayName, role: user.role } as const

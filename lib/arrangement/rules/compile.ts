@@ -57,7 +57,7 @@ export function compile(problem: Problem): Compiled {
   const { meetings, rooms, grains, real } = problem
   const count = meetings.length
   const duration = Int32Array.from(meetings, ({ durationInGrains }) => durationInGrains)
-  const longest = duration.reduce((most, one) => Math.max(most, one), 1)
+  const longest = duration.reduce((most, length) => Math.max(most, length), 1)
   const row = grains.length + longest
   const days = daySpans(problem)
   const related = real ? pairsBy(count, real.related) : meetings.map(() => new Int32Array())

@@ -9,8 +9,8 @@ const MOST_LOOKS = 300_000
 
 /** `packed`: hard and medium penalties. */
 type Gain = { packed: number; soft: number }
-const better = (one: Gain, other: Gain): boolean =>
-  one.packed !== other.packed ? one.packed < other.packed : one.soft < other.soft - 1e-6
+const better = (gain: Gain, other: Gain): boolean =>
+  gain.packed !== other.packed ? gain.packed < other.packed : gain.soft < other.soft - 1e-6
 
 /** The best other place for one meeting while all others stay; null when there is none. */
 function bestMove(s: State, m: number, looks: { left: number }): Move | null {

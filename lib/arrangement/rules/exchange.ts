@@ -21,10 +21,10 @@ function ordersBetween(c: Compiled, i: number, si: number, j: number, sj: number
   let hard = 0
   for (const { before, after, gapGrains, gapDays } of c.orders[i] ?? []) {
     if (before !== j && after !== j) continue
-    const one = before === i ? si : sj
-    const two = after === i ? si : sj
-    hard += Math.max(0, one + (c.duration[before] as number) + gapGrains - two)
-    hard += Math.max(0, gapDays - (c.day[two] as number) + (c.day[one] as number))
+    const first = before === i ? si : sj
+    const second = after === i ? si : sj
+    hard += Math.max(0, first + (c.duration[before] as number) + gapGrains - second)
+    hard += Math.max(0, gapDays - (c.day[second] as number) + (c.day[first] as number))
   }
   return hard
 }

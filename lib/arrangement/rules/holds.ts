@@ -12,7 +12,7 @@ export function holdTo(c: Compiled, m: number, start: number): number {
 }
 
 /** Adds a meeting's hold to its room, or removes it with −1. */
-export function countHold(c: Compiled, held: Int32Array, m: number, start: number, room: number, by: 1 | -1): void {
+export function countHold(c: Compiled, usage: Int32Array, m: number, start: number, room: number, by: 1 | -1): void {
   const to = room * c.row + holdTo(c, m, start)
-  for (let at = room * c.row + holdFrom(c, m, start); at < to; at++) held[at] = (held[at] as number) + by
+  for (let at = room * c.row + holdFrom(c, m, start); at < to; at++) usage[at] = (usage[at] as number) + by
 }

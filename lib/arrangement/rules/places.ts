@@ -24,9 +24,9 @@ export function placesOf(problem: Problem): Places {
   const known = new Map<string, { list: Int32Array; set: Uint8Array }>()
   const seen = new Map<readonly number[], { list: Int32Array; set: Uint8Array }>()
   const keep = (starts: readonly number[]) => {
-    const one = seen.get(starts) ?? shared(starts)
-    seen.set(starts, one)
-    return one
+    const common = seen.get(starts) ?? shared(starts)
+    seen.set(starts, common)
+    return common
   }
   const shared = (starts: readonly number[]) => {
     const key = starts.join(" ")

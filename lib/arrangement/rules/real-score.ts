@@ -71,9 +71,9 @@ export function realScore(problem: Problem, real: RealRules, assignments: readon
         if (end === otherAt.start || otherEnd === at.start) total.soft += backToBack
       }
       if (at.room === otherAt.room) {
-        const mine = roomHold(problem, days, i, at.start)
+        const ownHold = roomHold(problem, days, i, at.start)
         const theirs = roomHold(problem, days, j, otherAt.start)
-        total.hard += overlap(mine.from, mine.to, theirs.from, theirs.to)
+        total.hard += overlap(ownHold.from, ownHold.to, theirs.from, theirs.to)
       }
       const sameDay = problem.grains[at.start]?.day === problem.grains[otherAt.start]?.day
       const [from, to] = at.start < otherAt.start ? [at.room, otherAt.room] : [otherAt.room, at.room]

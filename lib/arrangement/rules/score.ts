@@ -40,9 +40,9 @@ export function scoreOf(problem: Problem, assignments: readonly Assignment[]): S
       if (end === at.start || otherEnd === start) soft += 100
       soft += 10 * together
       if (room === at.room) {
-        const mine = roomHold(problem, days, i, start)
+        const ownHold = roomHold(problem, days, i, start)
         const theirs = roomHold(problem, days, j, at.start)
-        hard += overlap(mine.from, mine.to, theirs.from, theirs.to)
+        hard += overlap(ownHold.from, ownHold.to, theirs.from, theirs.to)
       }
       const near = room !== at.room && start !== at.start && apart <= 2
       if (together === 0 && !near) continue

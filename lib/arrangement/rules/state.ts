@@ -161,11 +161,11 @@ function realHard(s: State, real: RealRules, m: number, start: number, room: num
     hard -= Math.max(0, Math.min(to, holdTo(c, other, at)) - Math.max(from, holdFrom(c, other, at)))
   }
   for (const { before, after, gapGrains, gapDays } of c.orders[m] ?? []) {
-    const one = before === m ? start : (s.start[before] as number)
-    const two = after === m ? start : (s.start[after] as number)
-    if (one < 0 || two < 0) continue
-    hard += Math.max(0, one + (c.duration[before] as number) + gapGrains - two)
-    hard += Math.max(0, gapDays - (c.day[two] as number) + (c.day[one] as number))
+    const first = before === m ? start : (s.start[before] as number)
+    const second = after === m ? start : (s.start[after] as number)
+    if (first < 0 || second < 0) continue
+    hard += Math.max(0, first + (c.duration[before] as number) + gapGrains - second)
+    hard += Math.max(0, gapDays - (c.day[second] as number) + (c.day[first] as number))
   }
   return hard
 }

@@ -7,7 +7,9 @@ import type { MoveReason } from "./from-plan/reasons"
 
 /** The room of a finding that belongs to somebody else then, and for how long. */
 function takenSentence(finding: Finding & { kind: "room_taken" }, room: string, prepared: Prepared): Sentence {
-  const hold = prepared.plan.outside.find((one) => one.causeId === finding.b && one.subjectId === finding.roomId)
+  const hold = prepared.plan.outside.find(
+    (candidate) => candidate.causeId === finding.b && candidate.subjectId === finding.roomId,
+  )
   const when = hold ? { from: hold.heldFrom, to: hold.heldTo } : { from: finding.from, to: finding.to }
   return { key: finding.b === LOSS ? "why.room_lost" : "why.room_elsewhere", values: { room, when } }
 }

@@ -54,7 +54,7 @@ export function withoutRoom(
       keepOrder: true,
       keepMeals: true,
     },
-    allowed: new Set(findConflicts(plan, undefined, false).map((one) => one.id)),
+    allowed: new Set(findConflicts(plan, undefined, false).map((finding) => finding.id)),
     notBefore: now,
     prefer,
   })
@@ -66,7 +66,7 @@ export function withoutRoom(
   }
   const reasons = moveReasons(lost, found.moves)
   const prepared = prepare(lost)
-  const told = ({ meetingId, revision, roomId, from, to }: ProposedMove): Rearranged => {
+  const rearranged = ({ meetingId, revision, roomId, from, to }: ProposedMove): Rearranged => {
     const old = byId.get(meetingId)
     return {
       meetingId,
@@ -76,5 +76,5 @@ export function withoutRoom(
       why: (reasons.get(meetingId) ?? []).map((reason) => whySentence(reason, meetingId, prepared)),
     }
   }
-  return { ok: true, moves: found.moves.map(told) }
+  return { ok: true, moves: found.moves.map(rearranged) }
 }

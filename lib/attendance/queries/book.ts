@@ -31,11 +31,15 @@ export async function headCountsOf({ eventId, meetingId }: MeetingInEvent, tx: T
 }
 
 async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promise<(id: string) => MeetingReceipt> {
-  const held = { meetingId, startsAt: new Date(startsAt) }
+  const occasion = { meetingId, startsAt: new Date(startsAt) }
   const presence = await answersIn(eventId)
   return (id) => {
-    const said = awayFrom(presence, id, held) ?? presence.get(id)?.findLast((one) => scopeCovers(one.scope, held))
-    return said ? { standing: standingOf(said), reason: said.reason, approvedBy: said.decidedBy ?? "" } : NO_RECEIPT
+    const receipt =
+      awayFrom(presence, id, occasion) ??
+      presence.get(id)?.findLast((candidate) => scopeCovers(candidate.scope, occasion))
+    return receipt
+      ? { standing: standingOf(receipt), reason: receipt.reason, approvedBy: receipt.decidedBy ?? "" }
+      : NO_RECEIPT
   }
 }
 

@@ -25,7 +25,7 @@ export async function registersFor(actor: Actor, eventId: string) {
     ({ id, title, kind, startsAt, endsAt, roomId }) => {
       const register = registers.find(({ meetingId }) => meetingId === id)
       const state: "closed" | "open" | "waiting" = register?.endedAt ? "closed" : register ? "open" : "waiting"
-      const room = latest?.snapshot.rooms.find((one) => one.id === roomId)?.name ?? ""
+      const room = latest?.snapshot.rooms.find((candidate) => candidate.id === roomId)?.name ?? ""
       return { id, title, kind, room, state, startsAt: new Date(startsAt), endsAt: new Date(endsAt) }
     },
   )

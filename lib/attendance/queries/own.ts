@@ -26,8 +26,8 @@ export async function ownCheckIn(delegate: LinkedDelegate, part: OwnPart, now: D
     if (cancelled || !(isToday(startsAt) || own.some(({ at }) => isToday(at)))) return []
     const times = {
       startsAt,
-      endedAt: registers.find((one) => one.meetingId === meetingId)?.endedAt?.getTime() ?? null,
-      counted: counts.some((one) => one.meetingId === meetingId),
+      endedAt: registers.find((register) => register.meetingId === meetingId)?.endedAt?.getTime() ?? null,
+      counted: counts.some((count) => count.meetingId === meetingId),
       lateMinutes: graceAt(kinds?.get(meetingId) ?? "", settings),
     }
     const moves = replay(own).get(participationId) ?? NO_MOVEMENTS

@@ -165,7 +165,7 @@ export function reconciliationTables(roll: Roll, lines: readonly BookLine[], wor
           rollSeatText(line.person, common),
           t(`receipt.${line.receipt.standing}`),
           listed(
-            found.map((one) => t(`mismatch.${one}`)),
+            found.map((mismatch) => t(`mismatch.${mismatch}`)),
             locale,
           ),
           bookRemark(line, words),

@@ -23,14 +23,16 @@ const attendersOf = ({ attend, chair, speak }: SnapshotMeeting): string[] => [..
 /** The meetings of a plan at which people can be checked in, by time. */
 export const heldMeetings = oncePer((plan: PlanSnapshot): HeldMeeting[] =>
   plan.meetings
-    .filter((one): one is HeldMeeting => !one.cancelled && one.startsAt !== null && one.endsAt !== null)
-    .filter((one) => attendersOf(one).length > 0)
+    .filter(
+      (meeting): meeting is HeldMeeting => !meeting.cancelled && meeting.startsAt !== null && meeting.endsAt !== null,
+    )
+    .filter((meeting) => attendersOf(meeting).length > 0)
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt)),
 )
 
 /** The drawing of a meeting's hall and who has which seat of it; null without a seating plan. */
 export function seatsAtMeeting(plan: PlanSnapshot, meetingId: string) {
-  const seating = plan.seating.find((one) => one.meetingId === meetingId)
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
   const hall = plan.halls.find(({ id }) => id === seating?.hallId)
   if (!seating || !hall) return null
   const geometry = hallGeometry(hall.description)
@@ -55,10 +57,10 @@ function usedHall({ width, stage, doors, seats }: HallGeometry, taken: ReadonlyS
 
 /** Those who count: all deputies for a congress, else the body's own among those it is for, else all of those. */
 function membersOf(people: readonly Listed[], called: ReadonlySet<string>, body: QuorumBody | undefined): Listed[] {
-  const here = people.filter(({ id }) => called.has(id))
-  const deputies = (body === "congress" ? people : here).filter(({ category }) => category === "DEPUTY")
-  const presidium = body === "presidium" ? here.filter(({ presidiumDuty }) => presidiumDuty !== "") : []
-  return [presidium, deputies].find((list) => list.length > 0) ?? here
+  const expected = people.filter(({ id }) => called.has(id))
+  const deputies = (body === "congress" ? people : expected).filter(({ category }) => category === "DEPUTY")
+  const presidium = body === "presidium" ? expected.filter(({ presidiumDuty }) => presidiumDuty !== "") : []
+  return [presidium, deputies].find((list) => list.length > 0) ?? expected
 }
 
 /** Each person's meeting at the time of this one, or else their next. */
@@ -92,12 +94,15 @@ export function buildRoll(
   const endsAt = Date.parse(meeting.endsAt)
   const out = outOfOffice(mandates, new Date(Math.min(Math.max(now.getTime(), startsAt), state.endedAt ?? endsAt)))
   const quorum = quorumRuleOf(meeting.kind, settings.attendance)
-  const formerSubstitutes = new Set(meeting.away?.map((one) => one.substituteId))
+  const formerSubstitutes = new Set(meeting.away?.map((absence) => absence.substituteId))
   const called = new Set(attendersOf(meeting).filter((id) => !formerSubstitutes.has(id)))
   const members = new Set(membersOf(plan.people, called, quorum?.body).map(({ id }) => id))
   const invited = new Set([...called, ...members, ...meeting.serve])
   const absent = new Map(
-    absentOf(invited, presence, { meetingId, startsAt: new Date(startsAt) }).map((one) => [one.participationId, one]),
+    absentOf(invited, presence, { meetingId, startsAt: new Date(startsAt) }).map((absence) => [
+      absence.participationId,
+      absence,
+    ]),
   )
   const names = displayNames(plan.people)
   const seated = seatsAtMeeting(plan, meetingId)

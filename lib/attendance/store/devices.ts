@@ -32,9 +32,9 @@ async function insertDevice(
   now: Date,
 ): Promise<Outcome<{ code: string }>> {
   const latest = await latestPublished(tx, event.id)
-  const held = new Set(latest ? heldMeetings(latest.snapshot).map(({ id }) => id) : [])
+  const published = new Set(latest ? heldMeetings(latest.snapshot).map(({ id }) => id) : [])
   if (wanted.meetingIds.length === 0) return refuse({ code: "device_without_meeting" })
-  if (wanted.meetingIds.some((id) => !held.has(id))) return refuse({ code: "meeting_not_published" })
+  if (wanted.meetingIds.some((id) => !published.has(id))) return refuse({ code: "meeting_not_published" })
   if (deviceExpiry(event) <= now.getTime()) return refuse({ code: "event_over" })
   const code = Array.from({ length: 8 }, () => LETTERS[randomInt(LETTERS.length)]).join("")
   const { id, name, door } = await tx.doorDevice.create({
@@ -71,7 +71,7 @@ export const addOwnDevice = (
     })
     const latest = await latestPublished(tx, eventId)
     const kept = (latest ? heldMeetings(latest.snapshot) : []).filter(({ id }) =>
-      earlier.some((one) => one.meetingIds.includes(id)),
+      earlier.some((device) => device.meetingIds.includes(id)),
     )
     const meetingIds = [...new Set([meetingId, ...kept.map(({ id }) => id)])]
     return insertDevice(tx, actor, event, { eventId, door, meetingIds, name: actor.name, userId: actor.id }, now)

@@ -69,7 +69,7 @@ export async function printAttendance(
   const { event, roll, lines } = book
   const words = registerWords(when.locale)
   if (paper === "count") {
-    const frozen = (await headCountsOf(ask)).find((one) => one.number === number)
+    const frozen = (await headCountsOf(ask)).find((count) => count.number === number)
     const plan = frozen && (await publishedPlan(db(), eventId, frozen.versionNumber))
     if (!frozen || !plan) return refuse({ code: "nothing_to_print" })
     const { excused, missing, out } = frozen.figures

@@ -71,7 +71,7 @@ export function auditWords(locale: Locale) {
     return at("audit.fields", last) ?? at("people.fields", last) ?? at("readiness.limits", last)
   }
 
-  function one(name: string, value: string): string {
+  function valueText(name: string, value: string): string {
     const path = name.split(".")
     const [group = "", last = ""] = [path[0], path.at(-1) ?? ""]
     if (INSTANT.test(value)) return stampOf(new Date(value), DEFAULT_ZONE)
@@ -83,7 +83,7 @@ export function auditWords(locale: Locale) {
 
   const text = (name: string, value: string): string =>
     listed(
-      itemsOf(value).map((item) => one(name, item)),
+      itemsOf(value).map((item) => valueText(name, item)),
       locale,
     )
 

@@ -40,7 +40,7 @@ export function differences(before: unknown, after: unknown): Difference[] {
   const fields = [...new Set([...old.keys(), ...now.keys()])]
   return fields
     .map((field) => ({ field, before: old.get(field) ?? "", after: now.get(field) ?? "" }))
-    .filter((one) => one.before !== one.after)
+    .filter((difference) => difference.before !== difference.after)
     .slice(0, MAX_FIELDS)
-    .map((one) => ({ field: one.field, before: cut(one.before), after: cut(one.after) }))
+    .map((difference) => ({ field: difference.field, before: cut(difference.before), after: cut(difference.after) }))
 }

@@ -15,12 +15,12 @@ export async function approvalsOf(
   rooms: readonly RoomDto[],
 ): Promise<{ said: Record<string, ApprovalState>; decidesIn: string[] }> {
   const rows = await db().roomConfirmation.findMany({ where: { meeting: { eventId } } })
-  const said = rows.map(({ meetingId, askedByName, decidedByName, decidedAt, note }): [string, ApprovalState] => [
+  const states = rows.map(({ meetingId, askedByName, decidedByName, decidedAt, note }): [string, ApprovalState] => [
     meetingId,
     { askedByName, decidedByName, decidedAt: decidedAt?.getTime() ?? null, note },
   ])
   const decidesIn = rooms
     .filter((room) => room.needsApproval && mayDecide(actor, room.keeperId ?? null))
     .map((room) => room.id)
-  return { said: Object.fromEntries(said), decidesIn }
+  return { said: Object.fromEntries(states), decidesIn }
 }

@@ -19,14 +19,14 @@ export async function myBookings(actor: Actor, now: number): Promise<MyBookings>
   if (actor.kind !== "user") return { upcoming: [], past: [] }
   const { personId } = await db().user.findUniqueOrThrow({ where: { id: actor.id }, select: { personId: true } })
   const named = personId === null ? [] : [{ people: { some: { personId } } }]
-  const mine = { OR: [{ bookedById: actor.id }, ...named] }
+  const ownBookings = { OR: [{ bookedById: actor.id }, ...named] }
   const at = fromMinutes(now)
   const holding = { status: { in: [...HOLDING] } }
   const [upcoming, past] = await Promise.all([
-    bookingDtos(actor, { ...mine, ...holding, endsAt: { gt: at } }),
+    bookingDtos(actor, { ...ownBookings, ...holding, endsAt: { gt: at } }),
     bookingDtos(
       actor,
-      { AND: [mine, { OR: [{ endsAt: { lte: at } }, { NOT: holding }] }] },
+      { AND: [ownBookings, { OR: [{ endsAt: { lte: at } }, { NOT: holding }] }] },
       { take: RECENT, newest: true },
     ),
   ])
@@ -55,12 +55,12 @@ export async function seriesOf(actor: Actor, bookingId: string): Promise<SeriesD
     where: { seriesId: id, recurrenceId: { lt: row.recurrenceId } },
     select: { recurrenceId: true },
   })
-  const leftOut = skipped.filter((one) => one < row.recurrenceId)
-  const gone = new Set([...before.map((one) => one.recurrenceId), ...leftOut]).size
+  const leftOut = skipped.filter((recurrenceId) => recurrenceId < row.recurrenceId)
+  const gone = new Set([...before.map((earlier) => earlier.recurrenceId), ...leftOut]).size
   const left = await db().booking.count({
     where: { seriesId: id, recurrenceId: { gte: row.recurrenceId }, status: { in: [...HOLDING] } },
   })
-  const mine = actor.kind === "user" && actor.id === row.bookedById
-  const mayChange = mine || mayDecide(actor, row.room.keeperId)
+  const isBooker = actor.kind === "user" && actor.id === row.bookedById
+  const mayChange = isBooker || mayDecide(actor, row.room.keeperId)
   return { id, rule: leftAfter(rule, gone), zone, left, skipped, mayChange }
 }

@@ -21,7 +21,7 @@ import { seriesWorld } from "./series-world"
 function rivals(actor: Actor, rooms: readonly RoomDto[], ask: PreviewSeries): RoomDto[] {
   const needed = Math.max(ask.expected, ask.people.length)
   const capacity = (room: RoomDto): number =>
-    room.layouts.find((one) => one.layout === ask.layout)?.capacity ?? room.capacity
+    room.layouts.find((setup) => setup.layout === ask.layout)?.capacity ?? room.capacity
   return rooms
     .filter(
       (room) =>
@@ -114,7 +114,7 @@ export async function previewSeries(
           from: by?.from ?? from,
           until: by?.to ?? to,
         },
-        busy: busy.filter((one) => overlaps(one, slot)).map(({ name, title }) => ({ name, title })),
+        busy: busy.filter((appointment) => overlaps(appointment, slot)).map(({ name, title }) => ({ name, title })),
         offers: clash && clash.code !== "past" ? offersFor(world, slot, room, others, settings) : [],
       }
     }),

@@ -48,13 +48,13 @@ export async function standingHolds({ roomIds, from, to, without = [] }: Asked, 
 export async function holderOf(
   tx: Tx,
   roomId: string,
-  held: { from: number; to: number },
+  hold: { from: number; to: number },
   without = "",
 ): Promise<Standing | undefined> {
   const row = await readHolder(tx, {
     room: roomId,
-    since: fromMinutes(held.from),
-    till: fromMinutes(held.to),
+    since: fromMinutes(hold.from),
+    till: fromMinutes(hold.to),
     own: without,
   })
   return row && { ...row, from: toMinutes(row.from), to: toMinutes(row.to) }

@@ -26,8 +26,8 @@ export function offersFor(
   others: readonly RoomFacts[],
   day: { dayFrom: number; dayTo: number },
 ): Offer[] {
-  const free = (one: RoomFacts, at: Interval): boolean =>
-    at.from >= world.now && isOpen(one, at, world.zone, world.ownDays) && holderIn(world, one, at) === null
+  const free = (candidate: RoomFacts, at: Interval): boolean =>
+    at.from >= world.now && isOpen(candidate, at, world.zone, world.ownDays) && holderIn(world, candidate, at) === null
   const office = officeDay(slot, world.zone, day.dayFrom, day.dayTo)
   const length = slot.to - slot.from
   const nearest = (direction: 1 | -1): Interval[] => {
@@ -41,6 +41,6 @@ export function offersFor(
   const times = [...nearest(1), ...nearest(-1)]
     .sort((a, b) => Math.abs(a.from - slot.from) - Math.abs(b.from - slot.from))
     .map((at) => ({ roomId: room.id, ...at }))
-  const elsewhere = others.filter((one) => one.id !== room.id && free(one, slot)).slice(0, ROOMS)
-  return [...times, ...elsewhere.map((one) => ({ roomId: one.id, from: slot.from, to: slot.to }))]
+  const elsewhere = others.filter((other) => other.id !== room.id && free(other, slot)).slice(0, ROOMS)
+  return [...times, ...elsewhere.map((other) => ({ roomId: other.id, from: slot.from, to: slot.to }))]
 }

@@ -2,7 +2,7 @@ import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { atWall } from "./wall"
 
 const WEEKDAY = "(?:MO|TU|WE|TH|FR|SA|SU)"
-const list = (one: string): RegExp => new RegExp(`^${one}(,${one}){0,60}$`)
+const list = (pattern: string): RegExp => new RegExp(`^${pattern}(,${pattern}){0,60}$`)
 /**
  * The parts allowed in a booking's rule (RFC 5545 §3.3.10). Nothing shorter than a day, because a booking has one start
  * time.

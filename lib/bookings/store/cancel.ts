@@ -50,8 +50,8 @@ export const cancelBooking = (
         before: auditOf(row, slotOfRow(row), roomOf(row), settings.zone),
       })
     // One mail is enough for a whole series.
-    const told = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
-    if (ahead.length > 0) await notifyBooker(tx, actor, "cancelled", told, roomOf(first), { now })
+    const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
+    if (ahead.length > 0) await notifyBooker(tx, actor, "cancelled", booking, roomOf(first), { now })
     return accept({ cancelled: ahead.length, endedEarly: begun.length > 0 })
   })
 
@@ -61,7 +61,7 @@ async function endNow(tx: Tx, row: BookingRow, room: RoomFacts, minute: number):
     where: { id: row.id },
     data: { endsAt: fromMinutes(minute), revision: { increment: 1 } },
   })
-  const held = await tx.occupancy.findFirst({ where: { cause: "BOOKING", causeId: row.id, subjectKind: "ROOM" } })
+  const hold = await tx.occupancy.findFirst({ where: { cause: "BOOKING", causeId: row.id, subjectKind: "ROOM" } })
   await dropClaims(tx, [row.id])
   await writeClaims(tx, row, [
     {
@@ -72,7 +72,7 @@ async function endNow(tx: Tx, row: BookingRow, room: RoomFacts, minute: number):
       from: slotOfRow(row).from,
       to: minute,
       tentative: row.status === "REQUESTED",
-      contested: held?.exclusive === false,
+      contested: hold?.exclusive === false,
       requiredIds: requiredOf(row.people),
     },
   ])

@@ -74,8 +74,8 @@ export const askForRoom = (
     await tx.roomConfirmation.upsert({ where: { meetingId: id }, create: { meetingId: id, ...data }, update: data })
     await writeAudit(tx, actor, { eventId, action: "confirmation.ask", subject: { kind: "meeting", id, title } })
     const slot = { from: toMinutes(meeting.startsAt), to: toMinutes(meeting.endsAt) }
-    const told = { id, revision: meeting.revision, title, confidential: false, eventId, ...slot }
-    await notifyApprovers(tx, actor, told, meeting.room, now)
+    const booking = { id, revision: meeting.revision, title, confidential: false, eventId, ...slot }
+    await notifyApprovers(tx, actor, booking, meeting.room, now)
     return accept(null)
   })
 

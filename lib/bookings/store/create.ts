@@ -76,7 +76,7 @@ async function write(
   const { title, confidential } = ask
   const tentative = status === "REQUESTED"
   const claim = { ...slot, bookingId: id, room, title, confidential, tentative, requiredIds: requiredOf(people) }
-  const told = { id, revision: 0, title, confidential, ...slot }
+  const booking = { id, revision: 0, title, confidential, ...slot }
   const record = {
     action: "booking.create",
     subject: { kind: "booking", id, title },
@@ -95,7 +95,7 @@ async function write(
         HELD,
       ),
       insertRows("AuditEntry", [await auditRow(actor, record)], HELD),
-      enqueueWith(tentative ? await mailsToApprovers(tx, actor, told, room) : [], now, HELD),
+      enqueueWith(tentative ? await mailsToApprovers(tx, actor, booking, room) : [], now, HELD),
     ],
   })
   return result === "taken" ? accept({ id, status }) : result

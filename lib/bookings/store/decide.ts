@@ -48,8 +48,8 @@ export const decideBooking = (
         before: { status: row.status },
         after: { status, note: ask.note },
       })
-    const told = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
+    const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
     const topic = ask.approve ? "approved" : "declined"
-    await notifyBooker(tx, actor, topic, told, opened.value.room, { note: ask.note, now })
+    await notifyBooker(tx, actor, topic, booking, opened.value.room, { note: ask.note, now })
     return accept({ decided: rows.length })
   })

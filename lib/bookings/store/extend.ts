@@ -54,10 +54,10 @@ async function write(tx: Tx, actor: Actor, ask: ExtendBooking, now: Date): Promi
     where: { id: row.id },
     data: { endsAt: fromMinutes(slot.to), revision: { increment: 1 } },
   })
-  const mine = { cause: "BOOKING", causeId: row.id }
+  const ofBooking = { cause: "BOOKING", causeId: row.id }
   const to = fromMinutes(holdWithMargins(room, slot).to)
-  await tx.occupancy.updateMany({ where: { ...mine, subjectKind: "ROOM" }, data: { to } })
-  await tx.occupancy.updateMany({ where: { ...mine, subjectKind: "PERSON" }, data: { to: fromMinutes(slot.to) } })
+  await tx.occupancy.updateMany({ where: { ...ofBooking, subjectKind: "ROOM" }, data: { to } })
+  await tx.occupancy.updateMany({ where: { ...ofBooking, subjectKind: "PERSON" }, data: { to: fromMinutes(slot.to) } })
   await writeAudit(tx, actor, {
     action: "booking.extend",
     subject: { kind: "booking", id: row.id, title: row.title },

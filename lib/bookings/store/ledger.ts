@@ -33,12 +33,12 @@ const commonOf = ({ bookedById, bookedByName }: Owner, claim: Claim) => ({
 /** The rows of the ledger for a booking: one for the room, including set-up and clear-away, one per required person. */
 export function holdsOf(owner: Owner, claim: Claim) {
   const common = commonOf(owner, claim)
-  const held = holdWithMargins(claim.room, claim)
+  const span = holdWithMargins(claim.room, claim)
   const room = { id: newId(), ...common, subjectKind: "ROOM", subjectId: claim.room.id, exclusive: true }
   const person = { ...common, subjectKind: "PERSON", role: "ATTEND", exclusive: false }
   const time = { from: fromMinutes(claim.from), to: fromMinutes(claim.to) }
   return {
-    hold: { ...room, from: fromMinutes(held.from), to: fromMinutes(held.to) },
+    hold: { ...room, from: fromMinutes(span.from), to: fromMinutes(span.to) },
     people: claim.requiredIds.map((subjectId) => ({ id: newId(), ...person, subjectId, ...time })),
   }
 }

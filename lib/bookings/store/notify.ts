@@ -19,30 +19,30 @@ const oneLine = (text: string): string => text.replace(/[\r\n\t]+/g, " ").trim()
 async function mailsTo(
   tx: Tx,
   topic: Topic,
-  told: NotifiedBooking,
+  booking: NotifiedBooking,
   room: RoomFacts,
   to: readonly Address[],
   more: { actor: Actor; note: string },
 ): Promise<OutgoingMail[]> {
-  const reachable = to.filter((one): one is Address & { email: string } => Boolean(one.email))
+  const reachable = to.filter((address): address is Address & { email: string } => Boolean(address.email))
   if (reachable.length === 0) return []
   const { zone, name: office } = await officeSettingsOf(tx)
   const wording = perLanguage((locale) => wordsFor(locale, "bookings"))
-  const from = fromMinutes(told.from)
-  const until = fromMinutes(told.to)
+  const from = fromMinutes(booking.from)
+  const until = fromMinutes(booking.to)
   return reachable.map(({ name, email, language }) => {
     const t = wording(language)
     const when = `${dayLabel(from, zone, language)} ${spanLabel(from, until, zone, language)}`
-    const said = { when, room: room.title, who: more.actor.name, title: told.title ?? t("mail.withheld") }
+    const values = { when, room: room.title, who: more.actor.name, title: booking.title ?? t("mail.withheld") }
     const lines = [
       t("mail.greeting", { name }),
-      t(`mail.${topic}.text`, said),
+      t(`mail.${topic}.text`, values),
       more.note === "" ? "" : t("mail.note", { note: more.note }),
       office,
     ]
-    const subject = oneLine(t(`mail.${topic}.subject`, said)).slice(0, 300)
+    const subject = oneLine(t(`mail.${topic}.subject`, values)).slice(0, 300)
     const text = lines.filter((line) => line !== "").join("\n\n")
-    const dedupeKey = `booking:${topic}:${told.id}:${told.revision}:${told.from}:${email}`
+    const dedupeKey = `booking:${topic}:${booking.id}:${booking.revision}:${booking.from}:${email}`
     return { kind: "booking", dedupeKey, payload: { to: oneLine(email), subject, text, eventId: "", name } }
   })
 }
@@ -61,15 +61,15 @@ const accounts = async (tx: Tx, where: object): Promise<Address[]> =>
 export async function mailsToApprovers(
   tx: Tx,
   actor: Actor,
-  told: NotifiedBooking & { confidential: boolean; eventId?: string },
+  booking: NotifiedBooking & { confidential: boolean; eventId?: string },
   room: RoomFacts,
 ): Promise<OutgoingMail[]> {
   const keeper = room.keeperId === null ? [] : await accounts(tx, { id: room.keeperId })
   const more = { actor, note: "" }
-  if (keeper.length > 0) return mailsTo(tx, "asked", told, room, keeper, more)
-  const title = told.confidential ? null : told.title
-  const member = told.eventId === undefined ? {} : { memberships: { some: { eventId: told.eventId } } }
-  return mailsTo(tx, "asked", { ...told, title }, room, await accounts(tx, { role: "ORGANISER", ...member }), more)
+  if (keeper.length > 0) return mailsTo(tx, "asked", booking, room, keeper, more)
+  const title = booking.confidential ? null : booking.title
+  const member = booking.eventId === undefined ? {} : { memberships: { some: { eventId: booking.eventId } } }
+  return mailsTo(tx, "asked", { ...booking, title }, room, await accounts(tx, { role: "ORGANISER", ...member }), more)
 }
 
 /** The mail to the person who booked; none if they made the change themselves. */
@@ -77,23 +77,23 @@ export async function mailsToBooker(
   tx: Tx,
   actor: Actor,
   topic: Topic,
-  told: NotifiedBooking & { bookedById: string },
+  booking: NotifiedBooking & { bookedById: string },
   room: RoomFacts,
   note = "",
 ): Promise<OutgoingMail[]> {
-  if (actor.kind === "user" && actor.id === told.bookedById) return []
-  return mailsTo(tx, topic, told, room, await accounts(tx, { id: told.bookedById }), { actor, note })
+  if (actor.kind === "user" && actor.id === booking.bookedById) return []
+  return mailsTo(tx, topic, booking, room, await accounts(tx, { id: booking.bookedById }), { actor, note })
 }
 
 /** Adds the mails of mailsToApprovers to the outbox, in the same transaction as the change. */
 export async function notifyApprovers(
   tx: Tx,
   actor: Actor,
-  told: Parameters<typeof mailsToApprovers>[2],
+  booking: Parameters<typeof mailsToApprovers>[2],
   room: RoomFacts,
   now: Date,
 ): Promise<void> {
-  await enqueue(tx, await mailsToApprovers(tx, actor, told, room), now)
+  await enqueue(tx, await mailsToApprovers(tx, actor, booking, room), now)
 }
 
 /** Adds the mail of mailsToBooker to the outbox, in the same transaction as the change. */
@@ -101,21 +101,21 @@ export async function notifyBooker(
   tx: Tx,
   actor: Actor,
   topic: Topic,
-  told: Parameters<typeof mailsToBooker>[3],
+  booking: Parameters<typeof mailsToBooker>[3],
   room: RoomFacts,
   { note, now }: { note?: string; now: Date },
 ): Promise<void> {
-  await enqueue(tx, await mailsToBooker(tx, actor, topic, told, room, note), now)
+  await enqueue(tx, await mailsToBooker(tx, actor, topic, booking, room, note), now)
 }
 
 /** Notifies the organisers of an event that one of its meetings lost its room. */
 export async function notifyOrganisers(
   tx: Tx,
   actor: Actor,
-  told: NotifiedBooking & { eventId: string },
+  booking: NotifiedBooking & { eventId: string },
   room: RoomFacts,
   now: Date,
 ): Promise<void> {
-  const to = await accounts(tx, { role: "ORGANISER", memberships: { some: { eventId: told.eventId } } })
-  await enqueue(tx, await mailsTo(tx, "displaced", told, room, to, { actor, note: "" }), now)
+  const to = await accounts(tx, { role: "ORGANISER", memberships: { some: { eventId: booking.eventId } } })
+  await enqueue(tx, await mailsTo(tx, "displaced", booking, room, to, { actor, note: "" }), now)
 }

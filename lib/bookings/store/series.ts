@@ -105,7 +105,7 @@ export async function writeSeries(
   const startsLocal = occurrences[0]?.recurrenceId ?? ""
   const own = { roomId: room.id, rule: ask.rule, zone, startsLocal, minutes, skipped, ...owner, createdAt: now }
   await tx.bookingSeries.createMany({ data: [{ id, ...own }] })
-  const rows = laid.map((one) => ({ ...one, id: newId(), status: statusIn(actor, one) }))
+  const rows = laid.map((occurrence) => ({ ...occurrence, id: newId(), status: statusIn(actor, occurrence) }))
   await tx.booking.createMany({
     data: rows.map((row) => ({
       ...columnsOf(ask, row),
@@ -137,7 +137,7 @@ export async function writeSeries(
       tentative: status === "REQUESTED",
     })),
   )
-  const contested = laid.filter((one) => one.contested).length
+  const contested = laid.filter((occurrence) => occurrence.contested).length
   await writeAudit(tx, actor, {
     action: "series.create",
     subject: { kind: "series", id, title },

@@ -56,7 +56,7 @@ export const updateSeries = (
       before: { rule: series.rule, bookings: rows.length },
       after: { rule: ask.rule, bookings: made.value.bookings, skipped: made.value.skipped },
     })
-    const told = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
-    await notifyBooker(tx, actor, "changed", told, room, { now })
+    const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
+    await notifyBooker(tx, actor, "changed", booking, room, { now })
     return accept(made.value)
   })

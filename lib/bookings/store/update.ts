@@ -106,7 +106,7 @@ async function write(
     tentative,
     requiredIds: requiredOf(people),
   }
-  const told = { id: row.id, revision, title, confidential, ...slot, bookedById: row.bookedById }
+  const booking = { id: row.id, revision, title, confidential, ...slot, bookedById: row.bookedById }
   const decided = lapses ? { decidedById: null, decidedByName: "", decidedAt: null, decisionNote: "" } : {}
   const came = rebooked && slot.from > toMinutes(now) ? { arrivedAt: null } : {}
   const record = {
@@ -116,8 +116,8 @@ async function write(
     after: auditOf({ title, confidential, status }, slot, to, settings.zone),
   }
   const mails = [
-    ...(lapses ? await mailsToApprovers(tx, actor, told, to) : []),
-    ...(rebooked ? await mailsToBooker(tx, actor, "changed", told, to) : []),
+    ...(lapses ? await mailsToApprovers(tx, actor, booking, to) : []),
+    ...(rebooked ? await mailsToBooker(tx, actor, "changed", booking, to) : []),
   ]
   const result = await takeTime(tx, {
     ...holdsOf(row, claim),

@@ -29,7 +29,9 @@ export async function eventCounts(
     unansweredCount(eventId),
     findingStream(event),
   ])
-  const blocking = findings.filter((one) => one.mendedAt === "schedule" && blocksPublishing(one) && !one.waived).length
+  const blocking = findings.filter(
+    (finding) => finding.mendedAt === "schedule" && blocksPublishing(finding) && !finding.waived,
+  ).length
   const unseated = unseatedIn(findings)
   return {
     people: { count: people, tone: "quiet" },

@@ -58,8 +58,8 @@ export async function overviewFor(
     eventStage(event, now),
   ])
   const reads = mayReadFindings(actor)
-  const open = reads ? stream.findings.filter((one) => one.waived === null) : []
-  const inTheWay = open.filter((one) => one.mendedAt === "schedule" && blocksPublishing(one))
+  const open = reads ? stream.findings.filter((finding) => finding.waived === null) : []
+  const inTheWay = open.filter((finding) => finding.mendedAt === "schedule" && blocksPublishing(finding))
   const blocked = new Set(inTheWay.flatMap(({ meetingIds }) => meetingIds))
   const { meetings } = stream.snapshot.plan
   const byCategory = Object.fromEntries(counts.map((row) => [row.category, row._count])) as Partial<
@@ -99,9 +99,9 @@ export async function overviewFor(
     ),
     hasMeetings: meetings.length > 0,
     findings: open.map(
-      (one, place): OverviewFinding => ({
-        ...one,
-        cure: place < WITH_CURE ? (one.cures?.()[0] ?? null) : null,
+      (finding, place): OverviewFinding => ({
+        ...finding,
+        cure: place < WITH_CURE ? (finding.cures?.()[0] ?? null) : null,
       }),
     ),
     waived: reads ? stream.findings.length - open.length : 0,

@@ -17,19 +17,19 @@ export type FindingWords = {
 
 /** Formats findings of every noun in one language. On the server, only this function does so. */
 export function findingWords(locale: Locale, zone: Zone): FindingWords {
-  const said = (code: string, sentence: Sentence): string => {
+  const sentenceOf = (code: string, sentence: Sentence): string => {
     const t = wordsFor(locale, NAMESPACES.get(code) ?? "findings")
     return sentenceText(t, sentence, { locale, zone })
   }
   const findings = wordsFor(locale, "findings")
   const textOf = ({ code, about, sentence }: Finding): string => {
-    const text = said(code, sentence)
+    const text = sentenceOf(code, sentence)
     return about ? findings("about", { about, text }) : text
   }
   return {
     finding: textOf,
     line: ({ finding, others: { length: count } }) =>
       count > 0 ? findings("withAlike", { text: textOf(finding), count }) : textOf(finding),
-    cure: ({ code }, sentence) => said(code, sentence),
+    cure: ({ code }, sentence) => sentenceOf(code, sentence),
   }
 }

@@ -60,7 +60,8 @@ export function gatesOf<F extends ReadinessCell["findings"][number]>(
         (gate === "eve" && instantOf(dayAfter(dayOf(start, zone), -1), "17:00", zone)) ||
         fromMinutes(meeting.from - 120)
       const signed = closings.find(
-        (one) => one.meetingId === row.id && one.gate === gate && toMinutes(one.startsAt) === meeting.from,
+        (closing) =>
+          closing.meetingId === row.id && closing.gate === gate && toMinutes(closing.startsAt) === meeting.from,
       )
       const overAt = gate === "eve" ? Math.min(toMinutes(midnightOf(start, zone)), meeting.from - 120) : meeting.from
       const closed =

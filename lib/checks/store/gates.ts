@@ -20,7 +20,9 @@ export const closeGate = (
   at: Date,
 ) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
-    const found = (await readinessIn(event, tx)).gates.find((one) => one.row.id === meetingId && one.gate === gate)
+    const found = (await readinessIn(event, tx)).gates.find(
+      (candidate) => candidate.row.id === meetingId && candidate.gate === gate,
+    )
     if (!found) return refuse({ code: "no_such_meeting" })
     if (found.closed || found.seen !== seen) {
       forgetFindings(eventId)

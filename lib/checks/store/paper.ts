@@ -84,7 +84,7 @@ export async function printReadiness(
   ]
   const blocks: ReportBlock[] = [
     { kind: "text", text: CELL_LIGHTS.map((light) => `${LIGHT_SIGNS[light]} ${t(`lights.${light}`)}`).join("    ") },
-    reportTable("", [[t("meeting"), 3], ...WORK_AREAS.map((one) => [area(one), 1] as const)], matrix),
+    reportTable("", [[t("meeting"), 3], ...WORK_AREAS.map((code) => [area(code), 1] as const)], matrix),
     ...lists.filter((table) => table.rows.length > 0),
   ]
   // Findings may name anybody.

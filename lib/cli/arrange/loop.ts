@@ -16,7 +16,7 @@ export function searchLoop(
 ): void {
   const begun = performance.now()
   const run = search(problem, { seed })
-  let told = begun
+  let reportedAt = begun
   let slice = 500
   let untold = false
   for (;;) {
@@ -26,8 +26,8 @@ export function searchLoop(
     untold = run.advance(slice, progress) || untold
     const now = performance.now()
     slice = Math.max(16, Math.min(200_000, Math.round((slice * SLICE_MS) / Math.max(now - before, 0.5))))
-    if (!untold || now - told < REPORT_MS) continue
-    told = now
+    if (!untold || now - reportedAt < REPORT_MS) continue
+    reportedAt = now
     untold = false
     tell({ arranged: run.best(), steps: run.steps, elapsedMs: now - begun, done: false })
   }

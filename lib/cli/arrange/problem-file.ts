@@ -58,9 +58,9 @@ export function readProblem(file: string): ProblemFile {
     ["meeting", meetings],
   ] as const) {
     const seen = new Set<string>()
-    for (const one of list) {
-      if (seen.has(String(one.id))) throw wrong("twice", { what, id: String(one.id) })
-      seen.add(String(one.id))
+    for (const record of list) {
+      if (seen.has(String(record.id))) throw wrong("twice", { what, id: String(record.id) })
+      seen.add(String(record.id))
     }
   }
   for (const { id: meeting, required, preferred } of meetings) {

@@ -56,7 +56,7 @@ const UNREAD = [
 const FONTS = "node_modules/@expo-google-fonts/"
 
 const isOne = (name: string, list: readonly (string | RegExp)[]): boolean =>
-  list.some((one) => (typeof one === "string" ? one === name : one.test(name)))
+  list.some((pattern) => (typeof pattern === "string" ? pattern === name : pattern.test(name)))
 
 type Package = {
   readonly name: string

@@ -49,19 +49,25 @@ export function asJson(
     "roomId" in finding
       ? room(finding.roomId)
       : listed(names(finding.people), locale) || meeting(finding.a)?.title || ""
-  const offer = (one: Alternative) =>
-    one.kind === "time"
-      ? { kind: one.kind, meeting: label(one.meetingId), from: time(one.from), to: time(one.to), shift: one.shift }
+  const offer = (alternative: Alternative) =>
+    alternative.kind === "time"
+      ? {
+          kind: alternative.kind,
+          meeting: label(alternative.meetingId),
+          from: time(alternative.from),
+          to: time(alternative.to),
+          shift: alternative.shift,
+        }
       : {
-          kind: one.kind,
-          meeting: label(one.meetingId),
-          room: room(one.roomId),
-          capacity: one.capacity,
-          expected: one.expected,
-          floor: one.floor,
-          sameVenue: one.sameVenue,
-          ...(one.shortBy > 0 ? { shortBy: one.shortBy } : {}),
-          ...(one.wait > 0 ? { wait: one.wait } : {}),
+          kind: alternative.kind,
+          meeting: label(alternative.meetingId),
+          room: room(alternative.roomId),
+          capacity: alternative.capacity,
+          expected: alternative.expected,
+          floor: alternative.floor,
+          sameVenue: alternative.sameVenue,
+          ...(alternative.shortBy > 0 ? { shortBy: alternative.shortBy } : {}),
+          ...(alternative.wait > 0 ? { wait: alternative.wait } : {}),
         }
   const extra: Record<string, number> = {}
   if (finding.kind === "travel_too_short") Object.assign(extra, { gap: finding.gap, needed: finding.needed })
@@ -81,8 +87,8 @@ export function asJson(
     people: names(finding.people),
     pairs: finding.pairs.map((pair) => ({ a: label(pair.a), b: label(pair.b), people: names(pair.people) })),
     read: [finding.a, finding.b].flatMap((id) => {
-      const one = meeting(id)
-      return one ? [readAs(one, prepared, lines.get(one.id) ?? null)] : []
+      const found = meeting(id)
+      return found ? [readAs(found, prepared, lines.get(found.id) ?? null)] : []
     }),
     alternatives: offers.map(offer),
   }

@@ -22,9 +22,9 @@ export async function readRooms(file: string, asides: Asides): Promise<Rooms> {
   if (read.rooms.length === 0) throw new InputError("nothing", { file, what: "rooms" })
   const where = `${basename(file)} `
   for (const problem of read.problems) {
-    const told = { ...reasonOf(problem), line: problem.row, where }
-    if (["remark_line", "out_of_use", "layout_unread"].includes(problem.code)) asides.notes.push(told)
-    else asides.left.push(told)
+    const aside = { ...reasonOf(problem), line: problem.row, where }
+    if (["remark_line", "out_of_use", "layout_unread"].includes(problem.code)) asides.notes.push(aside)
+    else asides.left.push(aside)
   }
   asides.notes.push(...read.notes.map(noteOf))
   const unsized = read.rooms.flatMap(({ name, layouts }) => (layouts ? [] : name))

@@ -38,21 +38,21 @@ export function sayAsides({ notes, left }: Asides, locale: Locale): Said {
   const t = wordsFor(locale, "exchange")
   const words = ({ namespace, key, values }: Told): string =>
     messageOfData(wordsFor(locale, namespace), key, plainValues(values, locale))
-  const said = notes.map((note) => {
+  const noteLines = notes.map((note) => {
     const { line, cell, where = "" } = note
     if (line === undefined) return words(note)
     return where + (cell ? t("atCell", { cell, words: words(note) }) : t("atLine", { line, words: words(note) }))
   })
-  const reasons = left.map(({ line, where, cell, ...told }) => ({
+  const reasons = left.map(({ line, where, cell, ...reason }) => ({
     line,
     ...(cell ? { cell } : {}),
     ...(where ? { where } : {}),
-    reason: words(told),
+    reason: words(reason),
   }))
   const lines = reasons.map(
     ({ line, cell, where = "", reason }) =>
       where + (cell ? t("leftOutCell", { cell, words: reason }) : t("leftOut", { line, words: reason })),
   )
-  for (const line of new Set([...said, ...lines])) console.error(line)
-  return { notes: [...new Set(said)], left: reasons }
+  for (const line of new Set([...noteLines, ...lines])) console.error(line)
+  return { notes: [...new Set(noteLines)], left: reasons }
 }

@@ -38,7 +38,7 @@ const SAID: readonly ScheduleProblemCode[] = [
 /** Columns that may hold rooms or people. */
 const MATTERS = /会场|会议室|地点|场地|人员|参加|出席|列席|与会|领导|room|place|location|attendee|participant/i
 
-const told = ({ code, data = {}, row, cell }: ScheduleProblem): LeftOut => ({
+const leftOutOf = ({ code, data = {}, row, cell }: ScheduleProblem): LeftOut => ({
   namespace: "import",
   key: `problems.${code}`,
   values: data,
@@ -75,7 +75,7 @@ export async function readSchedule(
   const sheetOf = ({ sheet }: ScheduleProblem): string => sheets[sheet]?.name ?? ""
   const [first] = errors
   if (read.entries.length === 0 && first) {
-    const { namespace, key, values } = told(first)
+    const { namespace, key, values } = leftOutOf(first)
     const { row, cell } = first
     const where = { file, sheet: sheetOf(first) }
     const reason = { namespace, key, values: { ...values } }
@@ -100,8 +100,8 @@ export async function readSchedule(
   return {
     meetings,
     lines,
-    notes: [...read.notes.map(noteOf), ...read.problems.filter(({ code }) => SAID.includes(code)).map(told)],
-    left: errors.map((problem) => ({ ...told(problem), ...(several ? { where: `${sheetOf(problem)} ` } : {}) })),
+    notes: [...read.notes.map(noteOf), ...read.problems.filter(({ code }) => SAID.includes(code)).map(leftOutOf)],
+    left: errors.map((problem) => ({ ...leftOutOf(problem), ...(several ? { where: `${sheetOf(problem)} ` } : {}) })),
   }
 }
 

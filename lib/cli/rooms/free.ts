@@ -30,9 +30,9 @@ function askOf(asked: Options, minutes: number, prepared: Prepared, hours: Inter
   const { meeting: code, people, layout, equipment } = asked
   if (code === null) return adHocAsk({ minutes, people, layout, equipment, hours }, prepared.roster)
   const meetings = prepared.plan.meetings
-  const meeting = meetings.find((one) => one.code === code || one.id === code)
+  const meeting = meetings.find((candidate) => candidate.code === code || candidate.id === code)
   if (!meeting) {
-    const known = meetings.slice(0, KNOWN_SHOWN).map((one) => one.code || one.title)
+    const known = meetings.slice(0, KNOWN_SHOWN).map((candidate) => candidate.code || candidate.title)
     throw new InputError("no_such_meeting", { meeting: code, known: { list: known } })
   }
   const own = askOfMeeting(meeting, prepared, hours)
@@ -74,7 +74,7 @@ function answerOf(asked: Options, read: ReadPlan): Answer {
   const prepared = prepare(read.plan)
   const day = { from: 0, to: 1440 }
   const t = wordsFor(lang, "finder")
-  const told = (sentence: Sentence) => sentenceText(t, sentence, { locale: lang, zone })
+  const inWords = (sentence: Sentence) => sentenceText(t, sentence, { locale: lang, zone })
   const stamp = (minutes: number): string => format(fromMinutes(minutes), "yyyy-MM-dd'T'HH:mmxxx", { in: tz(zone) })
   const roomName = (id: string | null): string => {
     const room = prepared.rooms.get(id ?? "")
@@ -95,11 +95,11 @@ function answerOf(asked: Options, read: ReadPlan): Answer {
       rooms: offer.rooms,
       requiredBusy: offer.requiredBusy,
       optionalBusy: offer.optionalBusy,
-      reasons: offer.reasons.map((one) => ({ ...one, text: told(timeSentence(one, prepared)) })),
+      reasons: offer.reasons.map((reason) => ({ ...reason, text: inWords(timeSentence(reason, prepared)) })),
     })
     if (json) return { text: JSON.stringify(good.map(asJson), null, 1), code: good.length > 0 ? 0 : 1 }
     const lines = (good.length > 0 ? good.slice(0, KNOWN_SHOWN) : offers.slice(0, 3)).map((offer) => {
-      const words = offer.reasons.map((one) => told(timeSentence(one, prepared)))
+      const words = offer.reasons.map((reason) => inWords(timeSentence(reason, prepared)))
       return `  ${span(offer)}  ${t(`grade.${offer.grade}`)}  ${[roomName(offer.roomId), ...words].filter(Boolean).join(" · ")}`
     })
     const head = t("cli.times", { count: good.length, minutes: finder.ask.minutes })
@@ -114,9 +114,9 @@ function answerOf(asked: Options, read: ReadPlan): Answer {
   const count = (verdict: RoomFit["verdict"]): number => fits.filter((fit) => fit.verdict === verdict).length
   const code = count("fits") > 0 ? 0 : 1
   const reasonsOf = (fit: RoomFit) =>
-    fit.reasons.map((one) => ({ ...one, text: told(advantageSentence(one, prepared)) }))
+    fit.reasons.map((reason) => ({ ...reason, text: inWords(advantageSentence(reason, prepared)) }))
   const againstOf = (fit: RoomFit) =>
-    fit.against.map((one) => ({ ...one, text: told(drawbackSentence(one, prepared)) }))
+    fit.against.map((drawback) => ({ ...drawback, text: inWords(drawbackSentence(drawback, prepared)) }))
   if (json) {
     const list = fits.map((fit) => ({
       room: roomName(fit.roomId),
@@ -131,12 +131,12 @@ function answerOf(asked: Options, read: ReadPlan): Answer {
     }))
     return { text: JSON.stringify(list, null, 1), code }
   }
-  const trouble = timeReasons(finder, momentOf(finder, slot.from, slot.to)).filter((one) => !isMild(one))
+  const trouble = timeReasons(finder, momentOf(finder, slot.from, slot.to)).filter((reason) => !isMild(reason))
   const lines = fits.map((fit) => {
     const words = [...againstOf(fit), ...(fit.verdict === "no" ? [] : reasonsOf(fit))].map(({ text }) => text)
     return `  ${t(`verdict.${fit.verdict}`)}  ${roomName(fit.roomId)}  ${words.join(" · ")}`
   })
   const head = t("cli.rooms", { when: span(slot), fits: count("fits"), near: count("near") })
-  const warn = trouble.map((one) => `  ! ${told(timeSentence(one, prepared))}`)
+  const warn = trouble.map((reason) => `  ! ${inWords(timeSentence(reason, prepared))}`)
   return { text: [head, ...warn, ...lines].join("\n"), code }
 }

@@ -62,13 +62,13 @@ export function optionsOf(argv: string[]): Options {
   } catch (error) {
     throw new InputError("option", { problem: (error as Error).message })
   }
-  const said = (name: (typeof NAMES)[number] | (typeof MORE)[number]): string | undefined =>
+  const option = (name: (typeof NAMES)[number] | (typeof MORE)[number]): string | undefined =>
     values[name] === undefined ? undefined : String(values[name])
   const [schedule, rooms, zone = DEFAULT_ZONE, lang = DEFAULT_LOCALE] = [
-    said("schedule"),
-    said("rooms"),
-    said("zone"),
-    said("lang"),
+    option("schedule"),
+    option("rooms"),
+    option("zone"),
+    option("lang"),
   ]
   if (!schedule || !rooms) throw new InputError("option", { problem: schedule ? "--rooms" : "--schedule" })
   if (!isLocale(lang)) throw new InputError("option", { problem: `--lang ${lang}` })
@@ -77,12 +77,12 @@ export function optionsOf(argv: string[]): Options {
   } catch {
     throw new InputError("zone", { zone })
   }
-  const day = said("day")
-  const from = said("from")
-  const to = said("to")
-  const meeting = said("meeting")
-  const between = said("within")
-  const minutes = whole("minutes", said("minutes"), LONGEST)
+  const day = option("day")
+  const from = option("from")
+  const to = option("to")
+  const meeting = option("meeting")
+  const between = option("within")
+  const minutes = whole("minutes", option("minutes"), LONGEST)
   if ((between !== undefined || from !== undefined || to !== undefined || !meeting) && !day)
     throw new InputError("option", { problem: "--day" })
   if (between === undefined && (from === undefined) !== (to === undefined))
@@ -96,19 +96,19 @@ export function optionsOf(argv: string[]): Options {
   return {
     schedule,
     rooms,
-    roster: said("roster") ?? null,
+    roster: option("roster") ?? null,
     zone,
     meeting: meeting ?? null,
     slot: day && from && to ? spanOf(day, from, to, zone) : null,
     within,
-    people: whole("people", said("people"), MOST_PEOPLE),
-    layout: said("layout") ?? "",
-    equipment: (said("equipment") ?? "")
+    people: whole("people", option("people"), MOST_PEOPLE),
+    layout: option("layout") ?? "",
+    equipment: (option("equipment") ?? "")
       .split(/[,，、]/)
       .map((thing) => thing.trim())
       .filter((thing) => thing !== ""),
-    kindNames: kindNamesOf(said("kinds")),
-    year: yearOf(said("year")),
+    kindNames: kindNamesOf(option("kinds")),
+    year: yearOf(option("year")),
     json: values.json === true,
     lang,
   }

@@ -57,8 +57,12 @@ export function readChange(file: string, known: readonly Participant[], geometry
   const change = lateChange.parse({
     absent: read.absent.map(person),
     added: read.added.map(coming),
-    substitutes: read.substitutes.map((one) => ({ out: person(one.out), in: coming(one.in), takes: one.takes })),
-    ranks: read.ranks.map((one) => ({ participationId: person(one.person), rank: one.rank })),
+    substitutes: read.substitutes.map((substitute) => ({
+      out: person(substitute.out),
+      in: coming(substitute.in),
+      takes: substitute.takes,
+    })),
+    ranks: read.ranks.map((rank) => ({ participationId: person(rank.person), rank: rank.rank })),
     broken: read.broken.map((word) => findSeat(word, geometry, file).id),
   })
   const { absent, added, substitutes, ranks, broken } = change
@@ -69,7 +73,7 @@ export function readChange(file: string, known: readonly Participant[], geometry
 
 function addNewcomer(roster: Participant[], who: z.output<typeof newcomer>): string {
   const { name: called, group, category, unit, post, duty, rank } = who
-  const fellow = roster.find((one) => group !== "" && [one.groupName, one.groupShortName].includes(group))
+  const fellow = roster.find((member) => group !== "" && [member.groupName, member.groupShortName].includes(group))
   const id = `p${roster.length + 1}`
   roster.push({
     id,

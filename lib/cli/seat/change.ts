@@ -37,7 +37,7 @@ function options(argv: readonly string[]) {
     throw new InputError("option", { problem: (error as Error).message })
   }
   const { plan, change, method } = values
-  const chosen = CHANGE_METHODS.find((one) => one === (method ?? "recommended"))
+  const chosen = CHANGE_METHODS.find((known) => known === (method ?? "recommended"))
   if (!chosen) throw new InputError("option", { problem: `--method ${method}` })
   if (!plan || !change) throw new InputError("option", { problem: !plan ? "--plan" : "--change" })
   return { ...values, plan, change, method: chosen }
@@ -84,14 +84,14 @@ function asJson(chosen: WorkedProposal, all: Proposals, roster: readonly Partici
   return {
     method: chosen.method,
     moves: moveWords(chosen, roster, geometry),
-    proposals: all.proposals.map((one) => ({
-      method: one.method,
-      ...one.counts,
-      gaps: one.gaps.length,
-      parity: one.parity,
-      errors: one.errors,
-      warnings: one.warnings,
-      moves: moveWords(one, roster, geometry),
+    proposals: all.proposals.map((proposal) => ({
+      method: proposal.method,
+      ...proposal.counts,
+      gaps: proposal.gaps.length,
+      parity: proposal.parity,
+      errors: proposal.errors,
+      warnings: proposal.warnings,
+      moves: moveWords(proposal, roster, geometry),
     })),
     problems: all.problems,
   }
@@ -105,10 +105,10 @@ function lines(
   locale: Locale,
 ): string[] {
   const t = wordsFor(locale, "commands")
-  const method = (one: ChangeMethod): string => t(`change.methods.${one}`)
-  const head = (one: WorkedProposal): string[] => [
-    t("change.proposal", { method: method(one.method), ...one.counts, gaps: one.gaps.length }),
-    ...one.parity.map((row) => t("change.parity", row)),
+  const method = (code: ChangeMethod): string => t(`change.methods.${code}`)
+  const head = (proposal: WorkedProposal): string[] => [
+    t("change.proposal", { method: method(proposal.method), ...proposal.counts, gaps: proposal.gaps.length }),
+    ...proposal.parity.map((row) => t("change.parity", row)),
   ]
   const seat = (parts: ReturnType<typeof seatParts> | null): string =>
     parts ? t("seat.seat", seatValues(parts)) : t("change.tray")
@@ -122,16 +122,18 @@ function lines(
     ...moveWords(chosen, roster, geometry).map(({ person, from, to }) =>
       t("change.move", { name: person.name, from: seat(from), to: seat(to) }),
     ),
-    ...all.proposals.filter((one) => one !== chosen).flatMap(head),
+    ...all.proposals.filter((proposal) => proposal !== chosen).flatMap(head),
   ]
 }
 
 /** The plan once this was done: who dropped out takes no part any more, broken seats are blocked. */
 function planAfter(plan: PlanFile, chosen: WorkedProposal, all: Proposals, geometry: HallGeometry): PlanFile {
-  const locked = new Set(plan.assignments.filter((one) => one.locked).map((one) => one.seatId))
+  const locked = new Set(
+    plan.assignments.filter((assignment) => assignment.locked).map((assignment) => assignment.seatId),
+  )
   const roster = plan.roster.map((person) => ({ ...person, rank: all.ranks.get(person.id) ?? person.rank }))
-  const seats = chosen.seats.map((one) => ({ ...one, locked: locked.has(one.seatId) }))
-  const seated = new Set(seats.map((one) => one.participationId))
+  const seats = chosen.seats.map((seat) => ({ ...seat, locked: locked.has(seat.seatId) }))
+  const seated = new Set(seats.map((seat) => seat.participationId))
   const gone = new Set(chosen.cards.filter(({ to }) => to === null).map(({ participationId }) => participationId))
   const attend = plan.meeting.attend.filter((id) => seated.has(id) || !gone.has(id))
   return {

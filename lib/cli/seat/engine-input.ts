@@ -19,6 +19,6 @@ export const engineInputOf = (plan: Ask, geometry: HallGeometry): SeatHallInput 
   customs: plan.customs,
   constraints: plan.constraints,
   locked: plan.assignments
-    .filter((one) => one.locked)
+    .filter((assignment) => assignment.locked)
     .map(({ seatId, person }) => ({ seatId, participationId: person.id })),
 })

@@ -14,16 +14,16 @@ const SHOWN = 4
 /** What a plan as a whole has to say: the engine's notes, what the checks find, and what of the requirements is impossible. */
 export function explainPlan(input: SeatHallInput, result: SeatHallResult, locale: Locale): Explained[] {
   const t = wordsFor(locale, "seating")
-  const seats = [...result.assignments, ...input.locked.filter((one) => !isVoid(result, one.participationId))]
+  const seats = [...result.assignments, ...input.locked.filter((lock) => !isVoid(result, lock.participationId))]
   const findings = checkSeating({ ...input, seats, holds: result.holds, reserves: result.reserves })
   return [
     ...result.notes.map((note) => ({
       code: note.code,
       why: messageWith(t, `notes.${note.code}`, plainValues(wordValues(note), locale)),
     })),
-    ...findings.map((one) => ({
-      code: one.code,
-      why: messageWith(t, `findings.${one.code}`, plainValues(wordValues(one), locale)),
+    ...findings.map((finding) => ({
+      code: finding.code,
+      why: messageWith(t, `findings.${finding.code}`, plainValues(wordValues(finding), locale)),
     })),
     ...impossible(input, locale),
   ]
@@ -52,8 +52,8 @@ function impossible(input: SeatHallInput, locale: Locale): (Explained & { constr
     ...figures,
     names: named || "none",
   })
-  const numbers = (input.constraints ?? []).flatMap((one, index) =>
-    found.constraintIds.includes(one.id) ? [t("numbered", { number: index + 1 })] : [],
+  const numbers = (input.constraints ?? []).flatMap((constraint, index) =>
+    found.constraintIds.includes(constraint.id) ? [t("numbered", { number: index + 1 })] : [],
   )
   const locks = found.lockedIds.map((id) => t("impossible.lock", { name: nameOf.get(id) ?? id }))
   const what = [...numbers, ...locks]

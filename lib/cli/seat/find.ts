@@ -13,7 +13,7 @@ const marksOf = ({ groupName, groupShortName, unit, post, sex, id }: Participant
 
 /** The shortest way to name this person among others of the same name: "name|delegation", "name|unit" … or the id. */
 function wordFor(person: Participant, others: readonly Participant[]): string {
-  const rivals = others.filter((one) => one !== person).map(marksOf)
+  const rivals = others.filter((other) => other !== person).map(marksOf)
   const marks = marksOf(person)
   const own = marks.find((mark) => !rivals.some((other) => other.includes(mark)))
   return `${person.name}|${own ?? person.id}`
@@ -31,20 +31,20 @@ export function findPerson(word: string, roster: readonly Participant[], file: s
       person.id === word ||
       (nameKey(person.name) === key && marks.every((mark) => mark === "" || marksOf(person).includes(mark))),
   )
-  const [one] = found
-  if (!one) throw new InputError("no_such_person", { file, name: word })
-  if (found.length === 1) return one
+  const [first] = found
+  if (!first) throw new InputError("no_such_person", { file, name: word })
+  if (found.length === 1) return first
   const words = found.slice(0, 12).map((person) => wordFor(person, found))
   throw new InputError("same_names", { file, name, count: found.length, words: { list: words } })
 }
 
 /** The id of a delegation by its name or short name. Throws InputError. */
 export function findGroup(word: string, roster: readonly Participant[], file: string): string {
-  const one = roster.find(({ groupId, groupName, groupShortName }) =>
+  const member = roster.find(({ groupId, groupName, groupShortName }) =>
     [groupId, groupName, groupShortName].includes(word),
   )
-  if (!one?.groupId) throw new InputError("no_such_group", { file, name: word })
-  return one.groupId
+  if (!member?.groupId) throw new InputError("no_such_group", { file, name: word })
+  return member.groupId
 }
 
 /** A seat in words: its id, "row-label", "section/row-label", or in parts. */

@@ -34,10 +34,10 @@ export async function chosenMeeting(ask: Ask): Promise<SeatedMeeting> {
 }
 
 function plainMeeting({ meeting = USUAL, kindNames, participants }: Ask): SeatedMeeting {
-  const group = EXECUTIVE_GROUPS.find((one) => one !== "" && one === meeting) ?? null
-  const kind = group === null ? KINDS.find((one) => one === kindFromWords(meeting, kindNames)) : "PLENARY"
+  const group = EXECUTIVE_GROUPS.find((candidate) => candidate !== "" && candidate === meeting) ?? null
+  const kind = group === null ? KINDS.find((candidate) => candidate === kindFromWords(meeting, kindNames)) : "PLENARY"
   if (!kind) {
-    const known = { list: [...KINDS.map(usualWord), ...EXECUTIVE_GROUPS.filter((one) => one !== "")] }
+    const known = { list: [...KINDS.map(usualWord), ...EXECUTIVE_GROUPS.filter((candidate) => candidate !== "")] }
     throw new InputError("no_such_kind", { meeting, known })
   }
   const sits = (person: Participant): boolean =>

@@ -29,13 +29,13 @@ export function planSeats(
   geometry: HallGeometry,
   roster: readonly Participant[],
 ): PlanSeat[] {
-  const taken = new Map(seats.map((one) => [one.seatId, one]))
+  const taken = new Map(seats.map((seat) => [seat.seatId, seat]))
   const people = new Map(roster.map((person) => [person.id, person]))
   return geometry.seats.flatMap((place) => {
-    const one = taken.get(place.id)
-    const person = one && people.get(one.participationId)
-    if (!one || !person) return []
-    return { seat: seatParts(place), person: personParts(person), seatId: place.id, locked: one.locked }
+    const seat = taken.get(place.id)
+    const person = seat && people.get(seat.participationId)
+    if (!seat || !person) return []
+    return { seat: seatParts(place), person: personParts(person), seatId: place.id, locked: seat.locked }
   })
 }
 
@@ -53,10 +53,10 @@ export function planOf({ input, result, hall, meeting, rules }: Seated, locale: 
   const seating = wordsFor(locale, "seating")
   const roster = [...input.participants]
   const people = new Map(roster.map((person) => [person.id, person]))
-  const reasons = new Map(result.assignments.map((one) => [one.participationId, one.reason]))
+  const reasons = new Map(result.assignments.map((assignment) => [assignment.participationId, assignment.reason]))
   const seats = [
-    ...result.assignments.map((one) => ({ ...one, locked: false })),
-    ...input.locked.map((one) => ({ ...one, locked: true })),
+    ...result.assignments.map((assignment) => ({ ...assignment, locked: false })),
+    ...input.locked.map((lock) => ({ ...lock, locked: true })),
   ]
   const why = (reason: SeatReason | undefined): string =>
     reason
@@ -90,7 +90,7 @@ export function planOf({ input, result, hall, meeting, rules }: Seated, locale: 
 export function planLines(plan: PlanFile, locale: Locale): string[] {
   const t = wordsFor(locale, "commands")
   const reasons = new Map(
-    plan.explain.flatMap((one) => ("person" in one ? [[(one.person as { id: string }).id, one.why] as const] : [])),
+    plan.explain.flatMap((line) => ("person" in line ? [[(line.person as { id: string }).id, line.why] as const] : [])),
   )
   const names = namesBeside(plan.roster, ({ groupName }) => groupName)
   const head = { meeting: plan.meeting.title, seated: plan.assignments.length, unseated: plan.unseated.length }
@@ -105,6 +105,6 @@ export function planLines(plan: PlanFile, locale: Locale): string[] {
       }),
     ),
     ...plan.unseated.map(({ person, why }) => t("seat.unseated", { name: names.get(person.id) ?? person.name, why })),
-    ...plan.explain.filter((one) => !("person" in one)).map(({ why }) => why),
+    ...plan.explain.filter((line) => !("person" in line)).map(({ why }) => why),
   ]
 }

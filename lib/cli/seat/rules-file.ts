@@ -44,7 +44,8 @@ export function readRules(
   return {
     customs: { ...usual.customs, ...read.customs },
     settings: settings.data,
-    constraints: read.constraints?.map((one, index) => readConstraint(one, index, roster, geometry, file)) ?? null,
+    constraints:
+      read.constraints?.map((written, index) => readConstraint(written, index, roster, geometry, file)) ?? null,
     locked: read.locked.map(({ person, seat }) => ({
       participationId: findPerson(person, roster, file).id,
       seatId: findSeat(seat, geometry, file).id,

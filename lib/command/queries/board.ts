@@ -59,7 +59,9 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
       count: overdue.length,
       first: overdue.slice(0, TASKS_SHOWN).map(({ id, title, ownerId, meetingId }) => ({
         id,
-        title: [title, snapshot.plan.meetings.find((one) => one.id === meetingId)?.title].filter(Boolean).join(" · "),
+        title: [title, snapshot.plan.meetings.find((meeting) => meeting.id === meetingId)?.title]
+          .filter(Boolean)
+          .join(" · "),
         owner: nameOf(ownerId),
       })),
     },

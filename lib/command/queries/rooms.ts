@@ -74,9 +74,9 @@ export async function roomsNow(
   if (!latest) return { published: false, rooms: [], doors: [] }
   const plan = latest.snapshot
   const timed = plan.meetings
-    .flatMap((one) =>
-      one.startsAt && one.endsAt && !one.cancelled
-        ? { ...one, from: toMinutes(new Date(one.startsAt)), to: toMinutes(new Date(one.endsAt)) }
+    .flatMap((meeting) =>
+      meeting.startsAt && meeting.endsAt && !meeting.cancelled
+        ? { ...meeting, from: toMinutes(new Date(meeting.startsAt)), to: toMinutes(new Date(meeting.endsAt)) }
         : [],
     )
     .sort((a, b) => a.from - b.from)
@@ -85,7 +85,7 @@ export async function roomsNow(
     await Promise.all(
       near
         .filter(({ id }) => called.some(({ meetingId }) => meetingId === id))
-        .map(async (one) => [one.id, await runOf(eventId, one, now)] as const),
+        .map(async (meeting) => [meeting.id, await runOf(eventId, meeting, now)] as const),
     ),
   )
   const closed = new Map(registers.map(({ meetingId, endedAt }) => [meetingId, endedAt !== null]))
@@ -97,35 +97,38 @@ export async function roomsNow(
       (run?.current ? false : to <= minute || (run?.currentId === FINISHED && run.end > from * 60_000))
     )
   }
-  const left = timed.filter((one) => !isOver(one))
+  const left = timed.filter((meeting) => !isOver(meeting))
   const lastDay = dayOf(fromMinutes(Math.max(minute, left[0]?.from ?? 0)), zone)
-  const shown = (one: Planned | undefined): BoardMeeting | undefined => {
-    if (!one) return undefined
-    const run = runs.get(one.id)
+  const shown = (meeting: Planned | undefined): BoardMeeting | undefined => {
+    if (!meeting) return undefined
+    const run = runs.get(meeting.id)
     const delays = [...runs.values()].flatMap(
       (other) =>
         other?.followers.flatMap((follower) =>
-          other.begun.length > 0 && follower.meetingIds.includes(one.id) ? -slackOf(follower, other.end) : [],
+          other.begun.length > 0 && follower.meetingIds.includes(meeting.id) ? -slackOf(follower, other.end) : [],
         ) ?? [],
     )
     return {
-      ...pick(one, ["id", "title", "from", "to"]),
+      ...pick(meeting, ["id", "title", "from", "to"]),
       delayed: Math.max(0, ...delays),
       run: run?.current && { step: run.current.step.title, end: toMinutes(new Date(run.end)) },
     }
   }
   const rooms = [...groupedBy(left, ({ roomId }) => roomId)].flatMap(([id, meetings]) => {
     if (dayOf(fromMinutes(meetings[0]?.from ?? 0), zone) > lastDay) return []
-    const current = meetings.find((one) => runs.get(one.id)?.current) ?? meetings.find(({ from }) => from <= minute)
+    const current =
+      meetings.find((meeting) => runs.get(meeting.id)?.current) ?? meetings.find(({ from }) => from <= minute)
     return {
       id: id ?? "",
       name: plan.rooms.find((room) => room.id === id)?.name ?? "",
       current: shown(current),
-      next: shown(meetings.find((one) => one !== current)),
+      next: shown(meetings.find((meeting) => meeting !== current)),
     }
   })
   const doors = await Promise.all(
-    near.filter((one) => !isOver(one) && closed.has(one.id)).map((one) => doorOfMeeting(eventId, plan, one, now)),
+    near
+      .filter((meeting) => !isOver(meeting) && closed.has(meeting.id))
+      .map((meeting) => doorOfMeeting(eventId, plan, meeting, now)),
   )
   return { published: true, rooms, doors: doors.flat() }
 }

@@ -80,7 +80,7 @@ export async function printDesk(
 }
 
 function meetingsOf(plan: PlanSnapshot): PrintMeeting[] {
-  const seated = new Map(plan.seating.map((one) => [one.meetingId, one.seats.length]))
+  const seated = new Map(plan.seating.map((seating) => [seating.meetingId, seating.seats.length]))
   return plan.meetings
     .filter((meeting) => !meeting.cancelled && meeting.startsAt !== null)
     .map((meeting) => ({

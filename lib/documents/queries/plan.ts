@@ -50,7 +50,7 @@ async function releaseToPrint(
 ): Promise<Outcome<PlanToPrint, PlanRefusal>> {
   if (meetingId === undefined) return refuse({ code: "no_such_version" })
   const eventId = access.event.id
-  const head = (await releaseHeads(db(), eventId, meetingId)).find((one) => one.number === number)
+  const head = (await releaseHeads(db(), eventId, meetingId)).find((candidate) => candidate.number === number)
   const snapshot = head && (await frozenRelease(db(), eventId, meetingId, number))
   if (!head || !snapshot) return refuse({ code: "no_such_version" })
   const release = { number, approved: head.status === "APPROVED" }

@@ -49,8 +49,8 @@ export async function printSheet(
   // The contents of prints are stored in the office's language, whoever prints.
   const paper: Paper = { plan, version, release, now: new Date(0), locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const records = all.filter((record) => record.meetingId === meeting.id)
-  const seating = plan.seating.find((one) => one.meetingId === meeting.id)
-  const hall = plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meeting.id)
+  const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
   const areas = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.area, seat.sectionName]) : [])
   const sections = areas.size > 1 ? [...areas].map(([area, name]) => ({ area, name })) : []
   const seats = seating?.seats ?? []

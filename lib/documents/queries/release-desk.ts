@@ -137,6 +137,6 @@ async function isPublished(eventId: string, meetingId: string): Promise<boolean>
 /** The seats of one meeting in a published version. */
 async function versionSeats(eventId: string, meetingId: string, number: number): Promise<SeatedList | null> {
   const plan = await publishedPlan(db(), eventId, number)
-  const seating = plan?.seating.find((one) => one.meetingId === meetingId)
+  const seating = plan?.seating.find((candidate) => candidate.meetingId === meetingId)
   return plan && seating ? { people: plan.people, seats: seating.seats } : null
 }

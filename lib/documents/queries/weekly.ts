@@ -109,8 +109,8 @@ async function publishedMeetings(events: readonly { id: string }[], { startsAt, 
     )`
   const found = rows.map(({ snapshot }): [Own[], [string, Heading][]] => {
     const plan = planFormat.open(snapshot)
-    const held = plan.meetings.filter((meeting) => !meeting.cancelled)
-    const own = held.flatMap((meeting): Own[] => {
+    const planned = plan.meetings.filter((meeting) => !meeting.cancelled)
+    const own = planned.flatMap((meeting): Own[] => {
       if (!meeting.startsAt || !meeting.endsAt || MEALS.some((kind) => kind === meeting.kind)) return []
       const from = new Date(meeting.startsAt)
       const to = new Date(meeting.endsAt)
@@ -120,7 +120,7 @@ async function publishedMeetings(events: readonly { id: string }[], { startsAt, 
       const session = plan.event.shortTitle
       return [{ id, parentId, title, ...times, roomId, people, chair, note, session, contested: false, draft: false }]
     })
-    const headings = held.filter((meeting) => meeting.startsAt === null)
+    const headings = planned.filter((meeting) => meeting.startsAt === null)
     return [own, headings.map(({ id, title, scopeText }) => [id, { title, people: scopeText }])]
   })
   return { own: found.flatMap(([own]) => own), headings: new Map(found.flatMap(([, headings]) => headings)) }

@@ -42,8 +42,8 @@ export const fileNameOf = (paper: Paper, ask: DocumentAsk, title: string): strin
 
 function sectionName({ plan }: Paper, { meeting, section }: DocumentAsk): string {
   if (section === "") return ""
-  const hallId = plan.seating.find((one) => one.meetingId === meeting)?.hallId
-  const hall = plan.halls.find((one) => one.id === hallId)
+  const hallId = plan.seating.find((seating) => seating.meetingId === meeting)?.hallId
+  const hall = plan.halls.find((candidate) => candidate.id === hallId)
   return hall?.description.sections[Number(section)]?.name ?? ""
 }
 

@@ -98,8 +98,9 @@ export function fitCard(name: string, box: { width: number; height: number } = A
     const high = Math.min(full, box.height / (lines.length + LINE_GAP * (lines.length - 1)))
     return { lines, ...fitLine(Math.max(width, 1), box.width, high) }
   })
-  const [one] = ways
-  const best = one && one.size >= full * LOW ? one : ways.reduce((large, way) => (way.size > large.size ? way : large))
+  const [oneLine] = ways
+  const best =
+    oneLine && oneLine.size >= full * LOW ? oneLine : ways.reduce((large, way) => (way.size > large.size ? way : large))
   return {
     lines: [...best.lines],
     size: Math.floor(best.size * POINTS_PER_MM * 10) / 10,

@@ -130,8 +130,8 @@ function byPinyin(paper: Paper, people: readonly Participant[]): Ordered {
 
 /** "东门进，左侧" by seat id: the nearest door, and the side when facing the stage. Empty for seats on the stage. */
 function waysOf({ plan, t }: Paper, meetingId: string): Map<string, string> {
-  const seating = plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!seating || !hall) return new Map()
   const geometry = hallGeometry(hall.description)
   const seatOf = new Map(geometry.seats.map((seat) => [seat.id, seat]))

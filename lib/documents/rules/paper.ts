@@ -66,7 +66,7 @@ export function timeWords({ plan, locale, t }: Paper, meeting: SnapshotMeeting):
 
 /** "人民会堂大礼堂（1层）", or "" without a room. A floor is a number or text (一楼, 西附楼). */
 export function placeWords({ plan, t }: Paper, roomId: string | null): string {
-  const room = plan.rooms.find((one) => one.id === roomId)
+  const room = plan.rooms.find((candidate) => candidate.id === roomId)
   if (!room) return ""
   const named = room.name.startsWith(room.venueName) ? room.name : t("room", { venue: room.venueName, room: room.name })
   if (room.floor === "") return named
@@ -86,13 +86,13 @@ export function seatWords({ t }: Pick<Paper, "t">, seat: SeatName): string {
 
 /** The seats of one meeting by participation id. */
 export function seatsOf({ plan }: Paper, meetingId: string): Map<string, SeatLabel> {
-  const found = plan.seating.find((one) => one.meetingId === meetingId)
+  const found = plan.seating.find((seating) => seating.meetingId === meetingId)
   return new Map(found?.seats.map(({ participationId, ...seat }) => [participationId, seat]))
 }
 
 /** What is said of an order on the stage that is a guess, because people in its first row have no rank; "" if it is none. */
 export function rankWords({ plan, t }: Paper, meetingId: string): string {
-  const seats = plan.seating.find((one) => one.meetingId === meetingId)?.seats ?? []
+  const seats = plan.seating.find((seating) => seating.meetingId === meetingId)?.seats ?? []
   const row = new Set(seats.flatMap((seat) => (seat.seatId.startsWith(STAGE_FRONT) ? seat.participationId : [])))
   const count = unrankedIn(plan.people.filter(({ id }) => row.has(id))).length
   return count === 0 ? "" : t("unranked", { count })
@@ -113,9 +113,9 @@ export function absencesOf(paper: Paper, { away = [] }: SnapshotMeeting) {
     if (substituteId !== null) remarks.set(substituteId, t("signIn.standsFor", { name: nameOf(participationId) }))
   }
   return {
-    away: new Set(away.map((one) => one.participationId)),
-    onLeave: new Set(away.flatMap((one) => (one.standing === "onLeave" ? one.participationId : []))),
-    substitutes: new Set(away.flatMap((one) => one.substituteId ?? [])),
+    away: new Set(away.map((absence) => absence.participationId)),
+    onLeave: new Set(away.flatMap((absence) => (absence.standing === "onLeave" ? absence.participationId : []))),
+    substitutes: new Set(away.flatMap((absence) => absence.substituteId ?? [])),
     remarks,
   }
 }

@@ -45,7 +45,7 @@ const NOBODY: Broken = { text: "", width: 0, lines: 1 }
 /** A name in the lines that take the least width: up to four characters in one, others in two or three. */
 function narrowest(name: string): Broken {
   const ways = nameLines(name)
-  const way = ways.reduce((best, one) => (best.width > 4 && one.width < best.width ? one : best))
+  const way = ways.reduce((best, candidate) => (best.width > 4 && candidate.width < best.width ? candidate : best))
   return { text: way.lines.join("\n"), width: way.width, lines: way.lines.length }
 }
 
@@ -85,11 +85,11 @@ export function photoDocument(paper: Paper, meetingId: string, rows: number): Ph
     count: t("people", { count: line.length }),
     people: line.map(({ person, rank }) => ({ rank, name: broken.get(person.id)?.text ?? "", head: rank === 1 })),
   }))
-  const told = people.filter((person) => (shown.get(person.id) ?? person.name) !== person.name)
+  const namesakes = people.filter((person) => (shown.get(person.id) ?? person.name) !== person.name)
   const left =
-    told.length === 0
+    namesakes.length === 0
       ? ""
-      : t("photo.same", { names: told.map((person) => shown.get(person.id) ?? "").join(t("comma")) })
+      : t("photo.same", { names: namesakes.map((person) => shown.get(person.id) ?? "").join(t("comma")) })
   const leftLines = Math.ceil((ems(left) * LEFT.size) / (ROOM.width * POINTS_PER_MM))
   const leftApart = leftLines > LEFT.most
   const names = standing.map((line) => line.map(({ person }) => broken.get(person.id) ?? NOBODY))

@@ -5,8 +5,8 @@ export type RareName = { name: string; characters: string }
 
 /** The names of one meeting with characters that the print fonts lack (check 60). They would be printed as boxes. */
 export function rareNames(paper: Paper, meetingId: string, coverage: Coverage): RareName[] {
-  const meeting = paper.plan.meetings.find((one) => one.id === meetingId)
-  const seats = paper.plan.seating.find((one) => one.meetingId === meetingId)?.seats ?? []
+  const meeting = paper.plan.meetings.find((candidate) => candidate.id === meetingId)
+  const seats = paper.plan.seating.find((seating) => seating.meetingId === meetingId)?.seats ?? []
   const ids = [...(meeting?.attend ?? []), ...(meeting?.chair ?? []), ...seats.map((seat) => seat.participationId)]
   const people = peopleById(paper)
   return [...new Set(ids)].flatMap((id) => {

@@ -7,8 +7,8 @@ import { headOf, meetingOf, type Paper, placeWords, rankWords, timeWords } from 
 /** 唱读单: row by row, with a box to tick before every name. Null without seats. */
 export function readAloudDocument(paper: Paper, meetingId: string, order: ReadingOrder): ReadAloudDocument | null {
   const meeting = meetingOf(paper, meetingId)
-  const seating = paper.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = paper.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meeting || !seating || !hall || seating.seats.length === 0) return null
   const { t } = paper
   const rows = readAloud({ people: paper.plan.people, ...seating }, hallGeometry(hall.description), order)

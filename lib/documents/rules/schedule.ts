@@ -36,9 +36,9 @@ function listed(
         (children.get(heading.id) ?? []).filter((meeting) => !children.has(meeting.id)),
       ),
     )
-  const gone = new Set(folded.flatMap((one) => one.meetings.map((meeting) => meeting.id)))
+  const gone = new Set(folded.flatMap((group) => group.meetings.map((meeting) => meeting.id)))
   const kept = meetings.filter((meeting) => !gone.has(meeting.id))
-  const headings = new Set(folded.map((one) => one.heading.id))
+  const headings = new Set(folded.map((group) => group.heading.id))
   // A heading below which nothing is left stands for itself, at each of its times.
   const empty = new Set([...headings].filter((id) => !kept.some((meeting) => meeting.parentId === id)))
   const lines = folded.map(({ heading, meetings: [first] }, index) => ({

@@ -122,7 +122,7 @@ const postWords = ({ unit, post }: Participant): string => [unit, post].filter((
 function widthsOf(columns: readonly SignInColumn[], turn: DocumentAsk["turn"]): number[] {
   const { width, ...own } = SHEETS[turn]
   const fixed = columns.map(({ kind }) => (kind in own ? own[kind as keyof typeof own] : 0))
-  const left = width - fixed.reduce<number>((sum, one) => sum + one, 0)
+  const left = width - fixed.reduce<number>((sum, column) => sum + column, 0)
   const signature = columns.some(({ kind }) => kind === "post") ? left * SIGNATURE : left
   return columns.map(({ kind }, at) =>
     kind === "signature" ? signature : kind === "post" ? left - signature : (fixed[at] ?? 0),

@@ -31,7 +31,7 @@ function heightOf({ title, place, seat }: Row, size: number): number {
 /** All meetings in order: on one slip in the largest size in which they fit, or on as many slips as they need. */
 function onSlips(rows: readonly Row[]): { size: number; parts: Row[][] } {
   const height = (size: number): number => rows.reduce((sum, row) => sum + heightOf(row, size), 0)
-  const size = SIZES.find((one) => height(one) <= ROOM.first)
+  const size = SIZES.find((candidate) => height(candidate) <= ROOM.first)
   if (size !== undefined) return { size, parts: [[...rows]] }
   const parts: Row[][] = [[]]
   let left = ROOM.first
@@ -56,7 +56,11 @@ export function changedSlips(before: PlanSnapshot, after: PlanSnapshot): Set<str
         const entries = (itineraries.get(id) ?? []).filter((entry) => !entry.cancelled)
         return [
           id,
-          JSON.stringify([name, groupName, entries.map((one) => [one.startsAt, one.title, one.room, one.seat])]),
+          JSON.stringify([
+            name,
+            groupName,
+            entries.map((entry) => [entry.startsAt, entry.title, entry.room, entry.seat]),
+          ]),
         ]
       }),
     )

@@ -10,8 +10,8 @@ const round = (length: number): number => Math.round(length * 100) / 100
 /** 桌次表: the tables with their guests, main table first, and a small plan. Null when the meeting has no tables. */
 export function tablePlanDocument(paper: Paper, meetingId: string): TablePlanDocument | null {
   const meeting = meetingOf(paper, meetingId)
-  const seating = paper.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = paper.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meeting || !seating || !hall) return null
   const geometry = hallGeometry(hall.description)
   const atTable = new Map<string, HallGeometry["seats"][number][]>()

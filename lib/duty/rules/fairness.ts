@@ -19,7 +19,7 @@ export const spreadOf = (counts: readonly Burdens[]): Burdens =>
   eachBurden((burden) =>
     counts.length === 0
       ? 0
-      : Math.max(...counts.map((one) => one[burden])) - Math.min(...counts.map((one) => one[burden])),
+      : Math.max(...counts.map((count) => count[burden])) - Math.min(...counts.map((count) => count[burden])),
   )
 
 /**
@@ -44,7 +44,7 @@ export function dutyLedger(facts: DutyFacts, role: DutyRole): Map<string, Burden
   }
   for (const member of [...members].sort((a, b) => a.since - b.since)) {
     const earlier = members.filter(({ since }) => since < member.since).map((other) => until(other, member.since))
-    if (earlier.length > 0) member.start = eachBurden((burden) => Math.min(...earlier.map((one) => one[burden])))
+    if (earlier.length > 0) member.start = eachBurden((burden) => Math.min(...earlier.map((count) => count[burden])))
   }
   return new Map(members.map((member) => [member.id, until(member, Infinity)]))
 }

@@ -44,22 +44,22 @@ export function hindranceOf(facts: DutyFacts, id: string, shift: Shift, without?
 export const isAhead = ({ takenAt, to }: Shift, now: number): boolean => takenAt === null && to > now
 
 /** Two shifts with their holders exchanged. Refusals: shift_not_swappable, swap_breaks_rule. */
-export function swappedShifts(facts: DutyFacts, one: Shift, other: Shift, now: number): Outcome<Shift[]> {
+export function swappedShifts(facts: DutyFacts, shift: Shift, other: Shift, now: number): Outcome<Shift[]> {
   if (
-    !one.holderId ||
+    !shift.holderId ||
     !other.holderId ||
-    one.holderId === other.holderId ||
-    one.role !== other.role ||
-    !isAhead(one, now) ||
+    shift.holderId === other.holderId ||
+    shift.role !== other.role ||
+    !isAhead(shift, now) ||
     !isAhead(other, now)
   )
     return refuse({ code: "shift_not_swappable" })
-  const why = hindranceOf(facts, one.holderId, other, one) ?? hindranceOf(facts, other.holderId, one, other)
+  const why = hindranceOf(facts, shift.holderId, other, shift) ?? hindranceOf(facts, other.holderId, shift, other)
   return why
     ? refuse({ code: "swap_breaks_rule" })
     : accept([
-        { ...one, holderId: other.holderId },
-        { ...other, holderId: one.holderId },
+        { ...shift, holderId: other.holderId },
+        { ...other, holderId: shift.holderId },
       ])
 }
 

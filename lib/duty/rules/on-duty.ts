@@ -34,15 +34,15 @@ export const dutyPeople = (shifts: readonly Shift[], now: number, roles: readonl
   })
 
 /** Identifies what somebody is shown when they take over. */
-export const handOverSeen = (held: Shift | undefined, incidents: readonly { id: string }[]): string =>
-  fingerprint(JSON.stringify([held?.id, held?.note, incidents.map(({ id }) => id)]))
+export const handOverSeen = (shift: Shift | undefined, incidents: readonly { id: string }[]): string =>
+  fingerprint(JSON.stringify([shift?.id, shift?.note, incidents.map(({ id }) => id)]))
 
 /** What is handed over, as labels and values. */
 export const handOverRows = (
-  held: Shift | undefined,
+  shift: Shift | undefined,
   incidents: readonly { title: string; place: string }[],
   t: Say<"duty">,
 ): [string, string][] => [
-  [t("note"), held?.note || t("none")],
+  [t("note"), shift?.note || t("none")],
   [t("openIncidents"), incidents.map(({ title, place }) => `${title} · ${place}`).join("\n") || t("none")],
 ]

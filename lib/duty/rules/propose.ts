@@ -78,7 +78,8 @@ function coverShift(facts: DutyFacts, shift: Shift, now: number): Shift[] {
   const people = [...dutyLedger(facts, shift.role)]
     .sort(([, a], [, b]) => a[burden] - b[burden] || a.all - b.all)
     .map(([id]) => id)
-  const freeFor = (one: Shift) => people.find((id) => id !== one.holderId && !hindranceOf(facts, id, one))
+  const freeFor = (candidate: Shift) =>
+    people.find((id) => id !== candidate.holderId && !hindranceOf(facts, id, candidate))
   const free = freeFor(shift)
   if (free) return [{ ...shift, holderId: free }]
   for (const other of facts.shifts) {

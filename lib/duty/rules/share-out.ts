@@ -50,7 +50,7 @@ export function shareOutShifts(facts: DutyFacts, role: DutyRole, open: readonly 
   // Of equals, whoever has waited longest comes first.
   const queue = new Set(keepers)
   for (const turn of turns) {
-    const keeper = [...queue].sort((a, b) => growth(a, turn) - growth(b, turn)).find((one) => fits(one, turn))
+    const keeper = [...queue].sort((a, b) => growth(a, turn) - growth(b, turn)).find((member) => fits(member, turn))
     give(turn, keeper)
     if (keeper && queue.delete(keeper)) queue.add(keeper)
   }

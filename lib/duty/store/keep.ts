@@ -43,7 +43,7 @@ async function setSwap(open: OpenDuty, step: "asked" | "declined", shift: Shift,
   const words = (locale: Locale) => ({
     title: wordsFor(locale, "duty")(`mail.${step}`),
     body: "",
-    lines: [shift, other].map((one) => `${nameOf(one.holderId)} ${shiftLine(one, event, locale)}`),
+    lines: [shift, other].map((swapped) => `${nameOf(swapped.holderId)} ${shiftLine(swapped, event, locale)}`),
   })
   const { toCall } = await tellPeople(
     tx,

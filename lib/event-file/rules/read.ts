@@ -77,7 +77,8 @@ function impossible({ Event, Meeting, Task, Hall, Presence, DutyShift }: FileTab
   const faults = {
     "Event.#.endsOn": Event.findIndex(({ startsOn, endsOn }) => !decideDays(startsOn, endsOn).ok),
     "Meeting.#.endsAt": Meeting.findIndex(
-      (one) => (one.startsAt ?? one.endsAt) !== null && !(length(one) >= 1 && length(one) <= 366 * DAY),
+      (meeting) =>
+        (meeting.startsAt ?? meeting.endsAt) !== null && !(length(meeting) >= 1 && length(meeting) <= 366 * DAY),
     ),
     "Meeting.#.parentId": Meeting.findIndex(({ id }) => rings.has(id)),
     "Task.#.afterIds": inCircle ? Task.indexOf(inCircle) : -1,

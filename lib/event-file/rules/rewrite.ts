@@ -50,8 +50,8 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
   )
   const staying = <T extends { participationId: string | null }>(rows: T[]) =>
     rows.filter(({ participationId }) => !gone.has(participationId ?? ""))
-  const Participation = tables.Participation.filter(({ id }) => !gone.has(id)).map((one) => ({
-    ...one,
+  const Participation = tables.Participation.filter(({ id }) => !gone.has(id)).map((row) => ({
+    ...row,
     standsForId: null,
   }))
   const persons = new Set(Participation.map(({ personId }) => personId))
@@ -65,11 +65,11 @@ export function forNextTime(given: FileTables, startsOn: string, now: Date): Fil
     Participation,
     Person: tables.Person.filter(({ id }) => persons.has(id)),
     SeatHistory: tables.SeatHistory.filter(({ personId }) => persons.has(personId)),
-    Meeting: tables.Meeting.map((one) => ({
-      ...one,
-      startsAt: later(one.startsAt),
-      endsAt: later(one.endsAt),
-      allowedDays: one.allowedDays.map((day) => dayAfter(day, days)),
+    Meeting: tables.Meeting.map((row) => ({
+      ...row,
+      startsAt: later(row.startsAt),
+      endsAt: later(row.endsAt),
+      allowedDays: row.allowedDays.map((day) => dayAfter(day, days)),
       imported: {},
       externalId: "",
     })),
@@ -131,8 +131,8 @@ export function withoutPersonalData(given: FileTables): FileTables {
       phone: "",
       email: "",
     })),
-    Participation: tables.Participation.map((one) => ({
-      ...one,
+    Participation: tables.Participation.map((row) => ({
+      ...row,
       diet: "",
       wheelchair: false,
       nearExit: false,
@@ -140,16 +140,16 @@ export function withoutPersonalData(given: FileTables): FileTables {
       remark: "",
       imported: {},
     })),
-    Meeting: tables.Meeting.map((one) => ({
-      ...one,
-      title: blind(one.title),
-      note: blind(one.note),
-      scopeText: blind(one.scopeText),
-      chairText: blind(one.chairText),
+    Meeting: tables.Meeting.map((row) => ({
+      ...row,
+      title: blind(row.title),
+      note: blind(row.note),
+      scopeText: blind(row.scopeText),
+      chairText: blind(row.chairText),
       imported: {},
     })),
-    MeetingScope: tables.MeetingScope.map((one) => (one.kind === "GROUP" ? one : { ...one, ref: blind(one.ref) })),
-    AgendaItem: tables.AgendaItem.map((one) => ({ ...one, title: blind(one.title), speaker: blind(one.speaker) })),
+    MeetingScope: tables.MeetingScope.map((row) => (row.kind === "GROUP" ? row : { ...row, ref: blind(row.ref) })),
+    AgendaItem: tables.AgendaItem.map((row) => ({ ...row, title: blind(row.title), speaker: blind(row.speaker) })),
     SeatingPlan: tables.SeatingPlan.map((plan) => ({
       ...plan,
       settings: seatingSettings.parse(plan.settings),

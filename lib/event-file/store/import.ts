@@ -36,7 +36,7 @@ async function matchExisting(tx: Tx, actor: Actor, tables: FileTables) {
     const hall = tables.Hall.find(({ roomId }) => roomId === room.id)
     for (let number = 1; ; number++) {
       const name = number === 1 ? room.name : `${room.name} (${number})`
-      const same = there.find((one) => one.name === name)
+      const same = there.find((candidate) => candidate.name === name)
       if (same && hall && !isSame(same.hall?.description, hall.description)) continue
       if (same) known.set(room.id, same.id)
       if (same?.hall && hall) known.set(hall.id, same.hall.id)
@@ -127,8 +127,8 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
       if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
       const opened = await openMeetings(tx, actor, event.id)
       if (!opened.ok) return opened
-      const held = await rewriteHolds(tx, opened.value, new Set())
-      if (!held.ok) return held
+      const holds = await rewriteHolds(tx, opened.value, new Set())
+      if (!holds.ok) return holds
       if (startsOn) await recountLeadTimes(tx, event)
       const findings =
         tables.Waiver.length + tables.GateClosing.length > 0

@@ -24,14 +24,14 @@ export function deleteEvent(actor: Actor, eventId: string): Promise<Outcome<{ ev
     if (published > 0) return refuse({ code: "event_was_published" })
     const { title, startsOn, endsOn } = access.value.event
     const contents = await contentsOf(eventId, tx)
-    const held = await tx.occupancy.findMany({
+    const holds = await tx.occupancy.findMany({
       where: { eventId, subjectKind: "ROOM" },
       select: { subjectId: true },
       distinct: ["subjectId"],
     })
     await lockRooms(
       tx,
-      held.map((row) => row.subjectId),
+      holds.map((row) => row.subjectId),
     )
     await tx.occupancy.deleteMany({ where: { eventId } })
     // Meetings refer to their parents. Clearing the references first allows deleting them all at once.

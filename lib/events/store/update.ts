@@ -82,13 +82,13 @@ export function updateRules(
     const { title, settings } = draft.value.event
     const { severities, termChanges, meals } = settings
     await tx.event.update({ where: { id: eventId }, data: { settings: { ...settings, ...rules } } })
-    const told = (what: EventRules) => ({ ...what, meals: what.meals.map(mealWords) })
+    const forAudit = (what: EventRules) => ({ ...what, meals: what.meals.map(mealWords) })
     await writeAudit(tx, actor, {
       eventId,
       action: "event.rules",
       subject: { kind: "event", id: eventId, title },
-      before: told({ severities, termChanges, meals }),
-      after: told(rules),
+      before: forAudit({ severities, termChanges, meals }),
+      after: forAudit(rules),
     })
     return accept({ eventId })
   })

@@ -77,12 +77,12 @@ export function findAll<Snapshot extends object>(
       if (!check) throw new Error(`${set.noun} finds “${found.code}” but has no such check`)
       const severity = milder(severityOf(found, check, chosen), gravestOf(set))
       if (!isShown(severity)) return []
-      const { atMost: _, ...told } = found
+      const { atMost: _, ...finding } = found
       const { source } = check
       const mendedAt = found.mendedAt ?? check.mendedAt
       return [
         {
-          ...told,
+          ...finding,
           noun: set.noun,
           severity,
           mendedAt,

@@ -55,7 +55,7 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
   const open = steps.flatMap(({ undoneAt, ...row }) => {
     const later = needsOf(row.touched).some((key) => touched.has(key))
     if (undoneAt === null) for (const key of row.touched) touched.add(key)
-    const area = areas.find((one) => one === row.area)
+    const area = areas.find((candidate) => candidate === row.area)
     const turn = undoneAt === null ? ("undo" as const) : ("redo" as const)
     return area
       ? [{ ...row, kind: "step" as const, area, can: later ? (undoneAt ? null : ("later" as const)) : turn }]
@@ -82,7 +82,7 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
   const pages = Math.max(1, Math.ceil(all.length / SHOWN))
   const now = Math.min(Math.max(1, page), pages)
   const shown = all.slice((now - 1) * SHOWN, now * SHOWN)
-  const heads = new Map((await headsOf(shown.filter((one) => "words" in one))).map((head) => [head.id, head]))
+  const heads = new Map((await headsOf(shown.filter((step) => "words" in step))).map((head) => [head.id, head]))
   const entries = shown.flatMap((entry): HistoryEntry[] => {
     if (!("words" in entry)) return [entry]
     const { id, words: _, touched: _t, ...made } = entry

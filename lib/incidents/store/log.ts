@@ -58,7 +58,7 @@ async function startPlan(
   const moment = { from: toMinutes(now), to: toMinutes(now) + 1 }
   const there = whoComes(people, await presenceOf(event.id, tx), { meetingId: "", startsAt: now })
   const [ownerId = null, backupId = null] = there.filter(
-    (id) => staff.some((one) => one.id === id) && !isOffDuty(facts, id, moment),
+    (id) => staff.some((member) => member.id === id) && !isOffDuty(facts, id, moment),
   )
   const shared = {
     ownerId,
@@ -96,7 +96,7 @@ export const reportIncident = (
     const at = timeGiven(ask.at, event, now)
     if (!at.ok) return at
     const title = plan?.title ?? wordsFor(locale, "incidents")("other")
-    if (!ask.another && incidents.some((one) => one.title === title && !incidentCourse(one, 0).ended))
+    if (!ask.another && incidents.some((incident) => incident.title === title && !incidentCourse(incident, 0).ended))
       return refuse({ code: "incident_open_already" })
     const onDuty = dutyPeople(await shiftsOf(event, tx), toMinutes(now), ["staff", "leader"])
     const to = [plan?.ownerId, plan?.backupId, ...onDuty].flatMap((id) => id ?? [])

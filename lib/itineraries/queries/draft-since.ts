@@ -18,7 +18,7 @@ async function compared(event: EventHead, versionId: string): Promise<Since> {
   const before = await frozenPlan(db(), event.id, versionId)
   if (!before) return NOTHING
   const changes = [...diffSnapshots(before, await draftPlan(db(), event)).values()]
-  return { people: changes.length, changes: changes.reduce((sum, one) => sum + one.length, 0) }
+  return { people: changes.length, changes: changes.reduce((sum, own) => sum + own.length, 0) }
 }
 
 /**

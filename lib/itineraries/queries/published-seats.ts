@@ -27,6 +27,6 @@ export async function publishedSeats(
 ): Promise<{ participationId: string; seatId: string }[] | null> {
   if (!(await eventFor(actor, eventId))) return null
   const plan = await frozenPlan(db(), eventId, versionId)
-  const seating = plan?.seating.find((one) => one.meetingId === meetingId)
+  const seating = plan?.seating.find((candidate) => candidate.meetingId === meetingId)
   return seating ? seating.seats.map(({ participationId, seatId }) => ({ participationId, seatId })) : null
 }

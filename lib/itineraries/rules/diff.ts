@@ -57,13 +57,13 @@ function seatChange(
   after: SeatLabel | null,
   about: { meetingId: string; title: string },
 ): Change[] {
-  if (before && !after) return [{ code: "seat_withdrawn", ...about, before: told(before) }]
-  if (!before && after) return [{ code: "seat_given", ...about, seat: told(after) }]
+  if (before && !after) return [{ code: "seat_withdrawn", ...about, before: labelOnly(before) }]
+  if (!before && after) return [{ code: "seat_given", ...about, seat: labelOnly(after) }]
   if (!before || !after || sameSeat(before, after)) return []
-  return [{ code: "seat_changed", ...about, seat: told(after), before: told(before) }]
+  return [{ code: "seat_changed", ...about, seat: labelOnly(after), before: labelOnly(before) }]
 }
 
-const told = ({ seatId, section, row, label, at }: SeatLabel): SeatLabel => ({
+const labelOnly = ({ seatId, section, row, label, at }: SeatLabel): SeatLabel => ({
   seatId,
   section,
   row,

@@ -39,9 +39,9 @@ export function itinerariesOf(plan: PlanSnapshot, only?: ReadonlySet<string>): M
 export function touchedPeople(before: PlanSnapshot, after: PlanSnapshot): Set<string> {
   const touched = new Set(before.people.map(({ id }) => id))
   for (const { id } of after.people) if (!touched.delete(id)) touched.add(id)
-  const addDiffering = (one: ReadonlyMap<string, unknown>, other: ReadonlyMap<string, unknown>): void => {
-    for (const [id, value] of one) if (!isSame(value, other.get(id))) touched.add(id)
-    for (const id of other.keys()) if (!one.has(id)) touched.add(id)
+  const addDiffering = (first: ReadonlyMap<string, unknown>, other: ReadonlyMap<string, unknown>): void => {
+    for (const [id, value] of first) if (!isSame(value, other.get(id))) touched.add(id)
+    for (const id of other.keys()) if (!first.has(id)) touched.add(id)
   }
   const older = meetingLines(before)
   const newer = meetingLines(after)
@@ -66,7 +66,7 @@ function meetingLines(plan: PlanSnapshot) {
       const lines = {
         line: lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId)),
         roles: rolesIn(meeting),
-        away: new Map(meeting.away?.map((one) => [one.participationId, one.standing])),
+        away: new Map(meeting.away?.map((absence) => [absence.participationId, absence.standing])),
         hallId: seating?.hallId ?? "",
         seats: new Map(seating?.seats.map((seat) => [seat.participationId, seat])),
       }

@@ -65,7 +65,7 @@ export function seatWay(geometry: HallGeometry, seatId: string): readonly (reado
   if (!seat || !door) return []
   const { width, height, gap } = viewOf(geometry, floorOf(seat))
   const block = geometry.seats
-    .filter((one) => one.area === seat.area && one.rowIndex === seat.rowIndex && one.block === seat.block)
+    .filter((other) => other.area === seat.area && other.rowIndex === seat.rowIndex && other.block === seat.block)
     .map(({ x }) => x)
   const walk = (aisle: number): number => Math.abs(door.x - aisle) + Math.abs(aisle - seat.x)
   const left = Math.min(...block) - BESIDE
@@ -87,11 +87,11 @@ const words = (x: number, y: number, size: number, fill: string, text: string): 
 
 /** The numbers of seats and rows and the names of doors, for a drawing large enough to read them. */
 function namesOn({ geometry, floor, gap }: View): string {
-  const here = ({ area }: { area: string }): boolean => area === floor
+  const onFloor = ({ area }: { area: string }): boolean => area === floor
   const texts = [
-    ...geometry.seats.filter(here).map(({ x, y, label }) => words(x, y - gap, 2.6, "#1c1b19", label)),
-    ...geometry.rowMarks.filter(here).map(({ x, y, label }) => words(x, y - gap, 3, "#5b564d", label)),
-    ...geometry.doors.filter(here).map(({ x, y, name }) => words(x, y - gap, 3.6, "#2f6b4f", name)),
+    ...geometry.seats.filter(onFloor).map(({ x, y, label }) => words(x, y - gap, 2.6, "#1c1b19", label)),
+    ...geometry.rowMarks.filter(onFloor).map(({ x, y, label }) => words(x, y - gap, 3, "#5b564d", label)),
+    ...geometry.doors.filter(onFloor).map(({ x, y, name }) => words(x, y - gap, 3.6, "#2f6b4f", name)),
   ]
   return `<g text-anchor="middle" font-family="sans-serif">${texts.join("")}</g>`
 }

@@ -27,14 +27,14 @@ export function ownDays(entries: readonly ItineraryEntry[], zone: string, now: D
 }
 
 function currentOf(entries: readonly ItineraryEntry[], now: string): OwnDays["current"] {
-  const held = entries.filter((entry) => !entry.cancelled && entry.endsAt > now)
-  const on = held.filter((entry) => entry.startsAt <= now)
+  const upcoming = entries.filter((entry) => !entry.cancelled && entry.endsAt > now)
+  const on = upcoming.filter((entry) => entry.startsAt <= now)
   const latest = on.reduce<ItineraryEntry | null>(
     (best, entry) => (!best || entry.startsAt > best.startsAt ? entry : best),
     null,
   )
   if (latest) return { entry: latest, on: true }
-  const next = held.reduce<ItineraryEntry | null>(
+  const next = upcoming.reduce<ItineraryEntry | null>(
     (best, entry) => (!best || entry.startsAt < best.startsAt ? entry : best),
     null,
   )

@@ -13,8 +13,8 @@ export function withPresence(
 ): ItineraryEntry[] {
   return entries.map((entry) => {
     const { away: _, ...line } = entry
-    const held = { meetingId: entry.meetingId, startsAt: new Date(entry.startsAt) }
-    const standing = awayFrom(presence, participationId, held)?.standing ?? "attends"
+    const occasion = { meetingId: entry.meetingId, startsAt: new Date(entry.startsAt) }
+    const standing = awayFrom(presence, participationId, occasion)?.standing ?? "attends"
     const sequence = entry.sequence + turns
     return isAway(standing) ? { ...line, sequence, away: standing, seat: null } : { ...line, sequence }
   })

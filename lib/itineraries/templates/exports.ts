@@ -36,7 +36,7 @@ export type ExportWords = {
 
 /** The plan as a calendar that can be imported again without changes. */
 function calendar(plan: Outgoing, title: string, stamp: Date): string {
-  const entries = plan.meetings.flatMap(({ id, from, to, ...one }) =>
+  const entries = plan.meetings.flatMap(({ id, from, to, ...meeting }) =>
     from === null || to === null
       ? []
       : {
@@ -45,11 +45,11 @@ function calendar(plan: Outgoing, title: string, stamp: Date): string {
           stamp,
           start: fromMinutes(from),
           end: fromMinutes(to),
-          title: one.title,
-          place: one.room,
-          text: one.note,
-          kind: one.kind,
-          cancelled: one.cancelled,
+          title: meeting.title,
+          place: meeting.room,
+          text: meeting.note,
+          kind: meeting.kind,
+          cancelled: meeting.cancelled,
         },
   )
   return writeIcs(title, entries)
@@ -63,15 +63,15 @@ export function scheduleSheet(plan: Outgoing, { title, columns }: ExportWords): 
     columns: EXPORT_COLUMNS.map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
     rows: plan.meetings
       .filter(({ cancelled }) => !cancelled)
-      .map((one) => {
-        const start = one.from === null ? null : fromMinutes(one.from)
-        const end = one.to === null ? null : fromMinutes(one.to)
+      .map((meeting) => {
+        const start = meeting.from === null ? null : fromMinutes(meeting.from)
+        const end = meeting.to === null ? null : fromMinutes(meeting.to)
         const endDay =
           start && end && dayOf(end, plan.zone) !== dayOf(start, plan.zone) ? `${dayOf(end, plan.zone)} ` : ""
         return [
-          ...[one.code, one.parentCode, one.title, one.kind, start ? dayOf(start, plan.zone) : ""],
+          ...[meeting.code, meeting.parentCode, meeting.title, meeting.kind, start ? dayOf(start, plan.zone) : ""],
           ...[start ? timeOf(start, plan.zone) : "", end ? `${endDay}${timeOf(end, plan.zone)}` : ""],
-          ...[one.room, one.scopeText, one.chairText, one.note, one.dress],
+          ...[meeting.room, meeting.scopeText, meeting.chairText, meeting.note, meeting.dress],
         ]
       }),
   }

@@ -23,51 +23,51 @@ function titleOf({ title, cancelled }: { title: string; cancelled: boolean }, wo
 }
 
 function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): IcsEntry[] {
-  return meetings.map((one) => ({
-    uid: feedUid(one.meetingId),
-    sequence: one.sequence,
+  return meetings.map((meeting) => ({
+    uid: feedUid(meeting.meetingId),
+    sequence: meeting.sequence,
     stamp,
-    title: titleOf(one, words),
-    kind: words.kinds[one.kind] ?? one.kind,
-    start: new Date(one.startsAt),
-    end: new Date(one.endsAt),
-    cancelled: one.cancelled,
-    place: [one.room, one.floor, one.address].filter((part) => part !== "").join(" "),
-    text: lines(one.chairText === "" ? "" : words.chair(one.chairText), one.dress, one.note),
+    title: titleOf(meeting, words),
+    kind: words.kinds[meeting.kind] ?? meeting.kind,
+    start: new Date(meeting.startsAt),
+    end: new Date(meeting.endsAt),
+    cancelled: meeting.cancelled,
+    place: [meeting.room, meeting.floor, meeting.address].filter((part) => part !== "").join(" "),
+    text: lines(meeting.chairText === "" ? "" : words.chair(meeting.chairText), meeting.dress, meeting.note),
   }))
 }
 
 const roomEntries = (feed: RoomFeed, words: FeedWords): IcsEntry[] =>
-  feed.lines.map((one) => ({
-    uid: feedUid(one.id),
-    sequence: one.sequence,
-    stamp: one.stamp,
-    start: one.from,
-    end: one.to,
+  feed.lines.map((line) => ({
+    uid: feedUid(line.id),
+    sequence: line.sequence,
+    stamp: line.stamp,
+    start: line.from,
+    end: line.to,
     text: "",
     kind: "",
-    title: titleOf(one, words),
+    title: titleOf(line, words),
     place: feed.title,
-    cancelled: one.cancelled,
-    tentative: one.tentative,
+    cancelled: line.cancelled,
+    tentative: line.tentative,
   }))
 
 function personEntries({ parts, bookings }: PersonFeed, words: FeedWords): IcsEntry[] {
   const own = parts.flatMap(({ participationId, entries, publishedAt }) =>
     entries.map((entry) => personalEntry(participationId, entry, publishedAt, words)),
   )
-  const booked = bookings.map((one) => ({
-    uid: feedUid(one.id),
-    sequence: one.sequence,
-    stamp: one.stamp,
-    start: one.from,
-    end: one.to,
+  const booked = bookings.map((booking) => ({
+    uid: feedUid(booking.id),
+    sequence: booking.sequence,
+    stamp: booking.stamp,
+    start: booking.from,
+    end: booking.to,
     text: "",
     kind: "",
-    title: titleOf(one, words),
-    place: one.room,
-    cancelled: one.cancelled,
-    tentative: one.tentative,
+    title: titleOf(booking, words),
+    place: booking.room,
+    cancelled: booking.cancelled,
+    tentative: booking.tentative,
   }))
   return [...own, ...booked]
 }

@@ -50,7 +50,7 @@ function startOf(span: WrittenSpan, after: number | null, ask: ClockAsk): ClockS
     const minutes = withHalf(from, from.half)
     return minutes === null ? null : { from: minutes, to: null, told: [] }
   }
-  const done = (minutes: number, ...told: ClockTold[]): ClockSpan => ({ from: minutes, to: null, told })
+  const done = (minutes: number, ...notes: ClockTold[]): ClockSpan => ({ from: minutes, to: null, told: notes })
   if (from.next || from.offset !== null || from.hour > 12) {
     const against = ask.half && from.hour > 12 && !from.next && withHalf(from, ask.half) === null
     return against ? done(plain, "half_disagrees") : done(plain)

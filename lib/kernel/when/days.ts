@@ -36,7 +36,7 @@ export function realDay(year: number, month: number, date: number): string | nul
 /** The day with this month and date nearest to another day. */
 export function nearestDay(month: number, date: number, near: string): string | null {
   const year = Number(near.slice(0, 4))
-  const found = [year - 1, year, year + 1].flatMap((one) => realDay(one, month, date) ?? [])
+  const found = [year - 1, year, year + 1].flatMap((candidate) => realDay(candidate, month, date) ?? [])
   return found.sort((a, b) => Math.abs(time(a) - time(near)) - Math.abs(time(b) - time(near)))[0] ?? null
 }
 
@@ -72,8 +72,8 @@ function dayOf(part: DayPart, weekday: number | null, ask: DayAsk): One {
     case "open": {
       const { month, date } = openDays(part)
       if (month === date || !month || !date) return known(month ?? date)
-      const said = weekday === null ? [] : [month, date].filter((day) => weekdayOf(day) === weekday)
-      if (said.length === 1 && said[0]) return { day: said[0] }
+      const matching = weekday === null ? [] : [month, date].filter((day) => weekdayOf(day) === weekday)
+      if (matching.length === 1 && matching[0]) return { day: matching[0] }
       return ask.first === null ? { problem: "day_ambiguous" } : { day: ask.first === "month" ? month : date }
     }
   }

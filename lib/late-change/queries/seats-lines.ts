@@ -44,7 +44,7 @@ export async function seatsLines(
     const { meeting, hall, plan } = situation
     if (!hall || !plan) return []
     const { hallFrom } = plan
-    const theirs = hallFrom?.seats.some((one) => concerned.has(one.participationId) || broken.has(one.seatId))
+    const theirs = hallFrom?.seats.some((seat) => concerned.has(seat.participationId) || broken.has(seat.seatId))
     if (hallFrom && changed.has(hallFrom.planId) && theirs) {
       const follows = hallFrom.title
       return { ...touchedOf(meeting), planId: plan.id, follows, method: "none" as const, ...NO_CARDS }
@@ -66,7 +66,7 @@ export async function seatsLines(
       cards: cardLines(cards, drawn, nameOf),
       strip: rowStrip(cards, drawn, nameOf),
       findings: chosen ? chosen.errors + chosen.warnings : 0,
-      others: others.map((one) => ({ method: one.method, cards: one.cards.length })),
+      others: others.map((proposal) => ({ method: proposal.method, cards: proposal.cards.length })),
     }
   })
   return { seats, solved }
@@ -91,7 +91,7 @@ function solutions(
 ): WorkedProposal[] {
   const { plan, hall } = situation
   const { proposals } = proposeChange(changeInput(situation, event.settings), change, methods)
-  return proposals.filter((one) => sharedChange(plan, hall.geometry, one.cards, outOf(change)) === null)
+  return proposals.filter((proposal) => sharedChange(plan, hall.geometry, proposal.cards, outOf(change)) === null)
 }
 
 /** The cards of somebody who keeps their seats but is called otherwise. */
@@ -104,7 +104,7 @@ export async function reprintLines(
   const nameOf = nameIn(ground.participants)
   const situations = await situationsIn({ eventId: event.id, ...ground }, null, tx)
   return situations.flatMap(({ meeting, hall, plan }) => {
-    const seat = plan?.seats.find((one) => one.participationId === participationId)
+    const seat = plan?.seats.find((candidate) => candidate.participationId === participationId)
     if (!hall || !plan || !seat) return []
     const card = { participationId, from: seat.seatId, to: seat.seatId }
     const cards = cardLines([card], { seats: plan.seats, geometry: hall.geometry }, nameOf)

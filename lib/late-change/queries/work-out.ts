@@ -123,7 +123,7 @@ async function ofPerson(
       : await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
   const away = happened.what === "leave" || happened.what === "substitute"
   const instead = away ? insteadLines(subject, meetings, later.roster, after.presence, ask.instead) : []
-  const deputies = participants.filter((one) => one.category === "DEPUTY").length
+  const deputies = participants.filter((participant) => participant.category === "DEPUTY").length
   const inOffice = deputiesInOffice(
     event.settings.deputiesInOffice,
     deputies,
@@ -196,6 +196,6 @@ function digest({ seats, instead, meetings, tasks, places }: ChangeLines): strin
     to,
     roomId,
   ])
-  const said = [cards, roles, meetings.map(({ meetingId }) => meetingId), tasks.map(({ id }) => id), moves]
-  return createHash("sha256").update(JSON.stringify(said)).digest("hex")
+  const parts = [cards, roles, meetings.map(({ meetingId }) => meetingId), tasks.map(({ id }) => id), moves]
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex")
 }

@@ -37,7 +37,7 @@ export function rowStrip(cards: readonly CardMove[], { seats, geometry }: Plan, 
   const row = geometry.seats
     .filter((seat) => seat.area === "stage" && seat.rowIndex === busiest[0] && !seat.blocked)
     .sort((a, b) => a.x - b.x)
-  const before = new Map(seats.map((one) => [one.seatId, one.participationId]))
+  const before = new Map(seats.map((seat) => [seat.seatId, seat.participationId]))
   const after = new Map(before)
   for (const { from } of cards) if (from !== null) after.delete(from)
   for (const { participationId, to } of cards) if (to !== null) after.set(to, participationId)

@@ -21,7 +21,7 @@ export type ChangeSheet = {
  */
 export function changeSheet(paper: Paper, record: ChangeRecord, listed: ReadonlySet<string>): ChangeSheet {
   const { t, locale, plan } = paper
-  const told = (place: PlaceOf): string => placeText(place, plan.event.zone, locale, t("unscheduled"))
+  const inWords = (place: PlaceOf): string => placeText(place, plan.event.zone, locale, t("unscheduled"))
   const what = t(`change.what.${record.what}`)
   const { reason, approvedBy, places, instead, open, tasks, seats } = record
   const lines = [
@@ -29,7 +29,7 @@ export function changeSheet(paper: Paper, record: ChangeRecord, listed: Readonly
     { title: t("change.approvedBy"), texts: [approvedBy] },
     {
       title: t("change.places"),
-      texts: places.map(({ title, was, is }) => t("change.moved", { title, was: told(was), is: told(is) })),
+      texts: places.map(({ title, was, is }) => t("change.moved", { title, was: inWords(was), is: inWords(is) })),
     },
     {
       title: t("change.instead"),

@@ -36,7 +36,7 @@ export function suppose(
   const { participants, presence } = before
   if (happened.what === "joins") {
     const { name, post, category, groupId } = happened
-    const fellow = participants.find((one) => one.groupId === groupId)
+    const fellow = participants.find((participant) => participant.groupId === groupId)
     const subject = newcomer(NEWCOMER, { name, post, category }, groupId === "" ? undefined : fellow)
     return {
       participants: withPerson(participants, subject),
@@ -45,7 +45,7 @@ export function suppose(
       subject,
     }
   }
-  const subject = participants.find((one) => one.id === happened.who)
+  const subject = participants.find((participant) => participant.id === happened.who)
   if (!subject) return null
   if (happened.what === "rank") {
     const seats = { ...NO_SEATS, ranks: [{ participationId: subject.id, rank: happened.rank }] }
@@ -54,12 +54,12 @@ export function suppose(
   if (happened.what === "details") {
     const { name, post } = happened
     const renamed = { ...subject, name: name || subject.name, post: post || subject.post }
-    const people = participants.map((one) => (one.id === renamed.id ? renamed : one))
+    const people = participants.map((participant) => (participant.id === renamed.id ? renamed : participant))
     return { participants: people, presence, seats: NO_SEATS, subject: renamed }
   }
   const scope = scopeOfPart(happened.scope, before.event)
   if (!scope) return null
-  const said: Said = {
+  const receipt: Said = {
     participationId: subject.id,
     scope,
     answer: happened.what === "leave" ? "LEAVE" : "SUBSTITUTE",
@@ -70,7 +70,7 @@ export function suppose(
     substitutePost: "",
     substituteId: happened.what === "leave" ? null : NEWCOMER,
   }
-  const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), said])
+  const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), receipt])
   if (happened.what === "leave")
     return { participants, presence: after, seats: { ...NO_SEATS, absent: [subject.id] }, subject }
   const { name, post } = happened

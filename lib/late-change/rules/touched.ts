@@ -53,11 +53,13 @@ export function insteadLines(
     const role = namedRole(person, meeting)
     if (!role) return []
     const busy = resolveScope(meeting.scopes, roster, ["CHAIR", "SPEAK"])
-    const colleague = (one: Participant): number =>
-      role === "SPEAK" && one.unit !== "" && one.unit === person.unit ? 0 : 1
+    const colleague = (participant: Participant): number =>
+      role === "SPEAK" && participant.unit !== "" && participant.unit === person.unit ? 0 : 1
     const people = comingTo(meeting, roster, presence, ["ATTEND", "CHAIR"])
       .flatMap((id) => roster.people[roster.numberOf.get(id) ?? -1] ?? [])
-      .filter((one) => one.id !== person.id && !busy.has(one.id) && (role === "CHAIR" ? one.rank !== null : true))
+      .filter(
+        (other) => other.id !== person.id && !busy.has(other.id) && (role === "CHAIR" ? other.rank !== null : true),
+      )
       .sort((a, b) => colleague(a) - colleague(b) || (a.rank ?? UNRANKED) - (b.rank ?? UNRANKED))
     const pick = roster.people[roster.numberOf.get(chosen[meeting.id] ?? "") ?? -1]
     return {
@@ -98,10 +100,10 @@ export function quorumLines(
 
 /** Those who hear of it: whose seat changes, and who chairs or speaks instead. Not the person it is about. */
 export function toldOf(seats: readonly SeatsLine[], instead: readonly InsteadLine[], subjectId: string): Named[] {
-  const told = new Map<string, string>()
+  const toTell = new Map<string, string>()
   for (const { method, cards } of seats)
-    for (const { participationId, name, to } of cards) if (to && method !== "print") told.set(participationId, name)
-  for (const { chosen } of instead) if (chosen) told.set(chosen.id, chosen.name)
-  told.delete(subjectId)
-  return [...told].map(([id, name]) => ({ id, name }))
+    for (const { participationId, name, to } of cards) if (to && method !== "print") toTell.set(participationId, name)
+  for (const { chosen } of instead) if (chosen) toTell.set(chosen.id, chosen.name)
+  toTell.delete(subjectId)
+  return [...toTell].map(([id, name]) => ({ id, name }))
 }

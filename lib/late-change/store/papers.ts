@@ -25,8 +25,9 @@ export async function printChange(
   const { record, version } = change
   const source: DocumentAsk["version"] = version?.number ?? "draft"
   const ids = new Set(record.meetings.map(({ meetingId }) => meetingId))
-  const stale = source === "draft" ? [] : (await staleMeetings(found.event)).filter((one) => ids.has(one.meetingId))
-  const outdated = new Map(stale.map((one) => [one.meetingId, asksOf(one)]))
+  const stale =
+    source === "draft" ? [] : (await staleMeetings(found.event)).filter((meeting) => ids.has(meeting.meetingId))
+  const outdated = new Map(stale.map((meeting) => [meeting.meetingId, asksOf(meeting)]))
   const inTime = [...record.meetings].sort((a, b) => (a.startsAt ?? "~").localeCompare(b.startsAt ?? "~"))
   const asks = inTime.flatMap(({ meetingId: meeting }) => {
     const known = (outdated.get(meeting) ?? []).filter(({ kind }) => kind !== "sign-in")

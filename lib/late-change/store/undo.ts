@@ -90,8 +90,8 @@ async function putBack(
     if (!left.ok) return left
   }
   const person = presenceId === null ? null : await lockPresence(tx, eventId, subject.id)
-  const said = await tx.presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
-  if (person && said) await endPresence(tx, actor, person, said, now)
+  const receipt = await tx.presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
+  if (person && receipt) await endPresence(tx, actor, person, receipt, now)
   for (const { planId, cards } of seats) {
     const moves = cards
       .filter(({ participationId, from, to }) => participationId !== gone && from?.seatId !== to?.seatId)

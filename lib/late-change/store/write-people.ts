@@ -48,7 +48,7 @@ export async function writePeople(
     const patch = { ...(name === "" ? {} : { name }), ...(post === "" ? {} : { post }) }
     const changed = await patchParticipant(tx, actor, { eventId, id, patch })
     if (!changed.ok) return changed
-    const old = participants.find((one) => one.id === id)
+    const old = participants.find((participant) => participant.id === id)
     return accept({ ...NOTHING, details: old ? { name: old.name, post: old.post } : null })
   }
   const { who: participationId, reason, approvedBy } = happened

@@ -26,7 +26,7 @@ export async function writeSeats(
   const known: SeatChange = {
     ...change,
     added: change.added.map(own),
-    substitutes: change.substitutes.map((one) => ({ ...one, in: own(one.in) })),
+    substitutes: change.substitutes.map((substitute) => ({ ...substitute, in: own(substitute.in) })),
   }
   for (const { planId, method, cards } of lines.seats) {
     if (method === "none" || method === "print" || (cards.length === 0 && change.broken.length === 0)) continue

@@ -53,7 +53,7 @@ export function plannedParts(ground: LetterGround, meetingId: string | null): Le
   const [first] = main
   const lastDay = officialDate(fromMinutes(all.at(-1)?.from ?? 0), event.zone)
   const roles = Object.entries(ROLES).flatMap(([category, words]) =>
-    plan.participants.some((one) => one.category === category) ? words : [],
+    plan.participants.some((participant) => participant.category === category) ? words : [],
   )
   return {
     time: first ? sentence(at(first.from) + (at(first.from).startsWith(lastDay) ? "" : `开始，${lastDay}结束`)) : "",
@@ -64,8 +64,8 @@ export function plannedParts(ground: LetterGround, meetingId: string | null): Le
       all
         .filter(({ kind }) => kind === "REGISTRATION")
         .map(
-          (one) =>
-            `请于${at(one.from)}至${timeOf(fromMinutes(one.to), event.zone)}到${placeOfMeeting(ground, one)}报到`,
+          (meeting) =>
+            `请于${at(meeting.from)}至${timeOf(fromMinutes(meeting.to), event.zone)}到${placeOfMeeting(ground, meeting)}报到`,
         ),
     ),
   }
@@ -87,7 +87,7 @@ export function changesBetween(before: CalendarVersion, after: CalendarVersion, 
   const time = ({ startsAt, endsAt }: EventLine): string =>
     `${officialTime(new Date(startsAt), zone)}至${timeOf(new Date(endsAt), zone)}`
   const agenda = ({ meetings }: CalendarVersion, id: string): string =>
-    enumerated(meetings.find((one) => one.id === id)?.agenda.map(({ title }) => `“${title}”`) ?? [])
+    enumerated(meetings.find((meeting) => meeting.id === id)?.agenda.map(({ title }) => `“${title}”`) ?? [])
   const changed = eventLines([before, after])
     .filter((line) => meetingId === null || line.meetingId === meetingId)
     .flatMap((line) => {
@@ -101,13 +101,13 @@ export function changesBetween(before: CalendarVersion, after: CalendarVersion, 
         ["地点", was.room, line.room],
         ["议程", agenda(before, id), agenda(after, id)],
       ]
-      const said = pairs.flatMap(([what, from, to]) =>
+      const differences = pairs.flatMap(([what, from, to]) =>
         from === to ? [] : `${what}由${from || "待定"}改为${to || "待定"}`,
       )
-      return said.length > 0 ? { id, text: `${was.title}的${phrases(said, "zh-CN")}` } : []
+      return differences.length > 0 ? { id, text: `${was.title}的${phrases(differences, "zh-CN")}` } : []
     })
   const people = [...before.meetings, ...after.meetings]
-    .filter(({ id }) => changed.some((one) => one.id === id))
+    .filter(({ id }) => changed.some((change) => change.id === id))
     .flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve])
   return { changes: numbered(changed.map(({ text }) => text)), touched: [...new Set(people)] }
 }

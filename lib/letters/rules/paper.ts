@@ -100,12 +100,12 @@ export function annexTables(
         "会议日程",
         true,
         { 日期: 9, 时间: 7, 内容: 18, 地点: 11, 参加人员: 11 },
-        meetings.map((one) => [
-          dayLabel(fromMinutes(one.from), zone, "zh-CN"),
-          spanLabel(fromMinutes(one.from), fromMinutes(one.to), zone, "zh-CN"),
-          one.title,
-          placeOfMeeting(ground, one),
-          one.scopeText,
+        meetings.map((meeting) => [
+          dayLabel(fromMinutes(meeting.from), zone, "zh-CN"),
+          spanLabel(fromMinutes(meeting.from), fromMinutes(meeting.to), zone, "zh-CN"),
+          meeting.title,
+          placeOfMeeting(ground, meeting),
+          meeting.scopeText,
         ]),
       ),
     list: () => ({

@@ -136,7 +136,7 @@ export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAs
  */
 export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const open = await openLetter(tx, actor, ask, (one, membership) => mayCheckVersion(one, membership, []))
+    const open = await openLetter(tx, actor, ask, (user, membership) => mayCheckVersion(user, membership, []))
     if (!open.ok) return open
     const { letter, ground } = open.value
     if (letter.signed) return refuse({ code: "changed_meanwhile" })

@@ -44,7 +44,7 @@ export async function scheduleRevisionFor(
     const known = others.get(record.actorId) ?? { name: record.actorName, meetings: [] }
     others.set(record.actorId, known)
     const { subjectId: id, subjectTitle: title } = record
-    if (record.subjectKind === "meeting" && !known.meetings.some((one) => one.id === id))
+    if (record.subjectKind === "meeting" && !known.meetings.some((meeting) => meeting.id === id))
       known.meetings.push({ id, title })
   }
   return {

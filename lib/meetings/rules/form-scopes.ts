@@ -19,7 +19,7 @@ type Before = Pick<MeetingPlan, "scopes" | "scopeText" | "chairText">
 export const rosterOfPeople = (
   participants: readonly { id: string; name: string; groupName: string; groupShortName: string }[],
 ): ScopeRoster => ({
-  groups: [...new Map(participants.map((one) => [one.groupName, one.groupShortName]))]
+  groups: [...new Map(participants.map((participant) => [participant.groupName, participant.groupShortName]))]
     .filter(([name]) => name !== "")
     .map(([name, shortName]) => ({ name, shortName })),
   participants,
@@ -37,7 +37,7 @@ export function scopesNotInWords(before: Before | null, roster: ScopeRoster): Sc
   if (!before) return []
   const named = meetingScopes(before.scopeText, before.chairText, roster).items
   return before.scopes.filter((item) => {
-    if (item.kind === "PERSON" || named.some((one) => sameItem(one, item))) return false
+    if (item.kind === "PERSON" || named.some((other) => sameItem(other, item))) return false
     if (item.kind === "GROUP" && !roster.groups.some(({ name }) => name === item.ref)) return false
     return item.kind !== "TEXT" || !plainWord(textFor(before, item.role)).includes(plainWord(item.ref))
   })
@@ -50,7 +50,7 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): Required<P
   return before.scopes.flatMap((item) => {
     const { role, kind, participationId, optional = false } = item
     if (kind !== "PERSON" || participationId === null) return []
-    return optional || !named.some((one) => sameItem(one, item)) ? [{ role, participationId, optional }] : []
+    return optional || !named.some((other) => sameItem(other, item)) ? [{ role, participationId, optional }] : []
   })
 }
 
@@ -60,7 +60,7 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): Required<P
  */
 export function scopesOfForm(fields: ScopeFields, before: Before | null, roster: ScopeRoster): ScopeItem[] {
   const wasOptional = (item: ScopeItem): boolean =>
-    before?.scopes.some((one) => one.optional === true && sameItem(one, item)) ?? false
+    before?.scopes.some((scope) => scope.optional === true && sameItem(scope, item)) ?? false
   const items = meetingScopes(fields.scopeText, fields.chairText, roster).items.map((item) =>
     wasOptional(item) ? { ...item, optional: true } : item,
   )
@@ -71,7 +71,9 @@ export function scopesOfForm(fields: ScopeFields, before: Before | null, roster:
     else items[at] = item
   }
   const gone = (item: ScopeItem): boolean =>
-    (fields.without ?? []).some((one) => one.role === item.role && one.kind === item.kind && one.ref === item.ref)
+    (fields.without ?? []).some(
+      (excluded) => excluded.role === item.role && excluded.kind === item.kind && excluded.ref === item.ref,
+    )
   for (const item of scopesNotInWords(before, roster))
     if (!gone(item) && !items.some((known) => sameItem(known, item))) items.push(item)
   return items

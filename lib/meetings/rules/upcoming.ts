@@ -8,7 +8,7 @@ type Scheduled = MeetingPlan & { from: number; to: number }
 /** Meetings that take place and have a time, earliest first. */
 export const scheduledOf = oncePer((meetings: readonly MeetingPlan[]): Scheduled[] =>
   meetings
-    .filter((one): one is Scheduled => !one.cancelled && one.from !== null && one.to !== null)
+    .filter((meeting): meeting is Scheduled => !meeting.cancelled && meeting.from !== null && meeting.to !== null)
     .sort((a, b) => a.from - b.from),
 )
 

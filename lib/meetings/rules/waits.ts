@@ -8,12 +8,12 @@ export function waitsInRing(
 ): boolean {
   const byId = new Map(meetings.map((meeting) => [meeting.id, meeting.waitsFor ?? []]))
   const seen = new Set<string>()
-  const open = waits.map((one) => one.meetingId)
+  const open = waits.map((wait) => wait.meetingId)
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     if (next === id) return true
     if (seen.has(next)) continue
     seen.add(next)
-    open.push(...(byId.get(next) ?? []).map((one) => one.meetingId))
+    open.push(...(byId.get(next) ?? []).map((wait) => wait.meetingId))
   }
   return false
 }

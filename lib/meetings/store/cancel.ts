@@ -21,8 +21,8 @@ const setCancelled = (
     if (cancelled === (cancelledAt !== null)) return accept({ revision })
     await tx.meeting.update({ where: { id }, data: { cancelledAt, revision: { increment: 1 } } })
     opened.value.wrote([{ ...found.value, cancelled: !cancelled, revision: revision + 1 }])
-    const held = await rewriteHolds(tx, opened.value, new Set(cancelledAt ? [] : [id]))
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set(cancelledAt ? [] : [id]))
+    if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: ask.eventId,
       action: cancelledAt ? "meeting.cancel" : "meeting.restore",

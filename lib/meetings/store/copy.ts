@@ -64,8 +64,8 @@ export const copyMeeting = (actor: Actor, ask: CopyMeeting): Promise<Outcome<{ i
       include: wholeMeeting,
     })
     opened.value.wrote([planOfRow(row)])
-    const held = await rewriteHolds(tx, opened.value, new Set([row.id]))
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
+    if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "meeting.copy",

@@ -28,8 +28,8 @@ export const createMeeting = (actor: Actor, ask: CreateMeeting): Promise<Outcome
     })
     const made = planOfRow(row)
     wrote([made])
-    const held = await rewriteHolds(tx, opened.value, new Set([row.id]))
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
+    if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "meeting.create",

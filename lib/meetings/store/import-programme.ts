@@ -66,11 +66,11 @@ async function planned(
   const isRoom = (name: string): boolean => findRoom(name, rooms).roomId !== null
   const { programme, faults } = readProgramme(file.bytes, { zone: event.zone, window, isRoom })
   const { participants } = await known.roster()
-  const said = faults.length > 0 ? { ...programme, meetings: [] } : programme
+  const accepted = faults.length > 0 ? { ...programme, meetings: [] } : programme
   const kindNames = kindNamesWith((await officeSettingsOf(tx)).kindNames)
   const chosen = choices?.resolutions ?? {}
   const imported = await importedBefore(tx, event.id)
-  const plan = planProgramme(said, { existing, rooms, participants, event, choices: chosen, kindNames, imported })
+  const plan = planProgramme(accepted, { existing, rooms, participants, event, choices: chosen, kindNames, imported })
   const digest = createHash("sha256")
     .update(JSON.stringify([plan.items, plan.unknownRooms, faults]))
     .digest("hex")
@@ -78,7 +78,7 @@ async function planned(
   const venues = mayMake ? await tx.venue.findMany({ select: { id: true, name: true }, orderBy: VENUE_ORDER }) : []
   const { counts, notInFile, unknownRooms } = plan
   const preview: ProgrammePreview = {
-    sheets: [programmeSheet(said, file.name)],
+    sheets: [programmeSheet(accepted, file.name)],
     rows: programmeRows(plan, rooms),
     zone: event.zone,
     digest,
@@ -92,11 +92,11 @@ async function planned(
       warnings: plan.items.flatMap(({ problems }) => problems).filter(({ severity }) => severity === "warning").length,
     },
     programme: {
-      format: said.format,
-      title: said.title,
-      notes: said.notes,
+      format: accepted.format,
+      title: accepted.title,
+      notes: accepted.notes,
       faults,
-      left: said.left,
+      left: accepted.left,
       rooms: unknownRooms,
       venues,
       known: rooms.map(({ id, venueName, name }) => ({ id, title: roomTitle({ venueName, name }) })),
@@ -155,8 +155,8 @@ export const importProgramme = (
     if (!made.ok) return made
     const written = await writeProgramme(tx, eventId, plan, made.value, { newId: randomUUID, now: clock.now() })
     await opened.value.wroteMany()
-    const held = await rewriteHolds(tx, opened.value, new Set())
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set())
+    if (!holds.ok) return holds
     const changes = plan.items.flatMap(({ said, changes }) =>
       changes.length === 0
         ? []

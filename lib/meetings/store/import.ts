@@ -169,8 +169,8 @@ export const importSchedule = (
     const { plan } = planned.value
     const written = await writeItems(tx, event.id, plan)
     await opened.value.wroteMany()
-    const held = await rewriteHolds(tx, opened.value, new Set())
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set())
+    if (!holds.ok) return holds
     const changes = plan.items.flatMap(({ entry, changes }) =>
       changes.length === 0
         ? []

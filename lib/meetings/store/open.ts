@@ -61,14 +61,14 @@ function openedPlan(tx: Tx, read: KnownPlan): Opened {
     find,
     roomName: async (roomId) => {
       if (roomId === null) return ""
-      const room = (await opened.rooms()).find((one) => one.id === roomId)
+      const room = (await opened.rooms()).find((candidate) => candidate.id === roomId)
       return room ? roomTitle(room) : null
     },
     summary: async (meeting) =>
       summaryOf(meeting, event.zone, {
         room: (await opened.roomName(meeting.roomId)) ?? "",
         parent: (meeting.parentId === null ? undefined : find(meeting.parentId))?.title ?? "",
-        waitsFor: (meeting.waitsFor ?? []).map((one) => waitWords(find(one.meetingId)?.title ?? "", one)),
+        waitsFor: (meeting.waitsFor ?? []).map((wait) => waitWords(find(wait.meetingId)?.title ?? "", wait)),
       }),
     wrote: (changed, deleted = []) => {
       const gone = new Set([...deleted, ...changed.map(({ id }) => id)])

@@ -35,8 +35,8 @@ export const placeMeeting = (actor: Actor, ask: PlaceMeeting): Promise<Outcome<n
         data: { parentId: ask.parentId, revision: { increment: 1 } },
       })
       wrote([{ ...meeting, parentId: ask.parentId, revision: meeting.revision + 1, position: order.indexOf(meeting) }])
-      const held = await rewriteHolds(tx, opened.value, new Set())
-      if (!held.ok) return held
+      const holds = await rewriteHolds(tx, opened.value, new Set())
+      if (!holds.ok) return holds
     }
     const old = meeting.parentId === null ? undefined : find(meeting.parentId)
     await writeAudit(tx, actor, {

@@ -42,8 +42,8 @@ export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome
       below.map((meeting) => ({ ...meeting, parentId, revision: meeting.revision + 1 })),
       [id],
     )
-    const held = await rewriteHolds(tx, opened.value, new Set())
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set())
+    if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: ask.eventId,
       action: "meeting.delete",

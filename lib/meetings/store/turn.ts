@@ -54,8 +54,8 @@ export async function turnMeetings(
         : { before: summaries[0], after: summaries[1] }),
     })
   }
-  const held = await rewriteHolds(tx, opened, taking)
-  if (!held.ok) return held
+  const holds = await rewriteHolds(tx, opened, taking)
+  if (!holds.ok) return holds
   await writeAudits(tx, actor, records)
   return accept(revisions)
 }
@@ -98,7 +98,9 @@ async function write(
       // Those who have left the event since are left out.
       scopes: {
         create: scopeRows(
-          (scopes as ScopeItem[]).filter((one) => one.participationId === null || listed.has(one.participationId)),
+          (scopes as ScopeItem[]).filter(
+            (scope) => scope.participationId === null || listed.has(scope.participationId),
+          ),
         ),
       },
     }),

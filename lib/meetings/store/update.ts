@@ -38,8 +38,8 @@ export const updateMeeting = (
     const after = planOfRow(row)
     wrote([after])
     const booked = before.from !== from || before.to !== to || before.roomId !== data.roomId
-    const held = await rewriteHolds(tx, opened.value, new Set(booked ? [row.id] : []))
-    if (!held.ok) return held
+    const holds = await rewriteHolds(tx, opened.value, new Set(booked ? [row.id] : []))
+    if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "meeting.update",

@@ -10,7 +10,7 @@ export function missingGlyphs(text: string, coverage: Coverage): string[] {
   for (const char of withoutSelectors(text)) {
     if (/\s/u.test(char)) continue
     // Where a font lacks a compatibility character, the character it stands for is drawn, which looks the same.
-    const drawn = [char, char.normalize("NFC")].some((one) => coverage.has(one.codePointAt(0) ?? 0))
+    const drawn = [char, char.normalize("NFC")].some((form) => coverage.has(form.codePointAt(0) ?? 0))
     if (!drawn) missing.add(char)
   }
   return [...missing]

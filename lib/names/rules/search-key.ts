@@ -23,16 +23,16 @@ function readings(name: string): string[][] {
   const [, ...given] = plain[1] ?? []
   const others = surnameReadings(charactersOf(name)[0] ?? "").map((surname) => [surname, ...given])
   const all = [...plain, ...others]
-  return all.filter((one, index) => all.findIndex((other) => other.join(" ") === one.join(" ")) === index)
+  return all.filter((reading, index) => all.findIndex((other) => other.join(" ") === reading.join(" ")) === index)
 }
 
 /** 欧阳志远 → ["oyzy"]. The surname reading comes first, with further entries when other readings differ. */
 export const pinyinInitials = (name: string): string[] => [
-  ...new Set(readings(name).map((one) => one.map((syllable) => syllable.charAt(0)).join(""))),
+  ...new Set(readings(name).map((reading) => reading.map((syllable) => syllable.charAt(0)).join(""))),
 ]
 
 /** 欧阳志远 → ["ouyangzhiyuan"]. */
-export const pinyinFull = (name: string): string[] => [...new Set(readings(name).map((one) => one.join("")))]
+export const pinyinFull = (name: string): string[] => [...new Set(readings(name).map((reading) => reading.join("")))]
 
 /**
  * The search key of a name: the name, its initials and its full spellings, one per line. Made on the server, so that

@@ -30,12 +30,12 @@ export function strokesOf(char: string, overrides?: StrokeOverrides): StrokeInfo
   known ??= load()
   // Compatibility characters are written like the character they stand for.
   const own = known.get(char) ?? known.get(char.normalize("NFC"))
-  const said = overrides && Object.hasOwn(overrides, char) ? overrides[char] : undefined
-  if (!said) return own ?? null
+  const override = overrides && Object.hasOwn(overrides, char) ? overrides[char] : undefined
+  if (!override) return own ?? null
   return {
-    count: said.strokes.length,
-    strokes: said.strokes,
-    structure: said.structure ?? own?.structure ?? null,
+    count: override.strokes.length,
+    strokes: override.strokes,
+    structure: override.structure ?? own?.structure ?? null,
     place: own?.place ?? null,
   }
 }

@@ -115,16 +115,16 @@ export async function undoableNotice(actor: Actor, eventId: string, now: Date) {
     createdAt: { gt: new Date(now.getTime() - UNDO_SECONDS * 1000) },
   }
   const notice = await db().notice.findFirst({ where, orderBy: { id: "desc" } })
-  const held =
+  const waiting =
     notice &&
     (await db().outboxMessage.findFirst({
       where: { round: noticeRound(notice.id), nextTryAt: { gt: now }, takenAt: null, failedAt: null },
     }))
   return (
     notice &&
-    held && {
+    waiting && {
       title: notice.title,
-      round: held.round,
+      round: waiting.round,
       seconds: UNDO_SECONDS - Math.floor((now.getTime() - notice.createdAt.getTime()) / 1000),
     }
   )

@@ -132,9 +132,9 @@ type Answered = { participationId: string; answer: AnswerState; decision: Decisi
 async function standings(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => Standing> {
   if (meetingId === null) return standingOf
   const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: { startsAt: true } })
-  const held = { meetingId, startsAt: meeting?.startsAt ?? null }
+  const occasion = { meetingId, startsAt: meeting?.startsAt ?? null }
   const presence = await presenceOf(eventId, tx)
-  return (row) => awayFrom(presence, row.participationId, held)?.standing ?? standingOf(row)
+  return (row) => awayFrom(presence, row.participationId, occasion)?.standing ?? standingOf(row)
 }
 
 /** Tells of a recipient whether a notice is settled by what they have said before. `meetingId`: the meeting it asks about. */
@@ -142,10 +142,10 @@ export async function whoHasAnswered(tx: Tx, eventId: string, noticeId: string, 
   const rows = await tx.$queryRaw<Answered[]>`
     SELECT r."participationId", said.answer::text, said.decision::text FROM "Notice" n
     JOIN "NoticeRecipient" r ON r."noticeId" = n.id JOIN "Presence" said ON ${saidAbout} WHERE n.id = ${noticeId}`
-  const said = new Map(rows.map((row) => [row.participationId, row]))
+  const receipts = new Map(rows.map((row) => [row.participationId, row]))
   const standingIn = await standings(tx, eventId, meetingId)
   return (participationId: string): boolean =>
-    !isOpen(standingIn(said.get(participationId) ?? { participationId, answer: "NONE", decision: null }))
+    !isOpen(standingIn(receipts.get(participationId) ?? { participationId, answer: "NONE", decision: null }))
 }
 
 type Counted = { groupId: string | null; name: string; answer: AnswerState; decision: DecisionState; count: number }

@@ -48,7 +48,7 @@ export function receiptPage<R extends Listed>(
   )
   const pages = Math.max(1, Math.ceil(found.length / PAGE_SIZE))
   const page = Math.min(asked, pages)
-  const counts = RECEIPT_LISTS.map((one) => [one, rows.filter((row) => isListed(one, row)).length])
+  const counts = RECEIPT_LISTS.map((name) => [name, rows.filter((row) => isListed(name, row)).length])
   return {
     rows: found.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE),
     found: found.length,

@@ -79,7 +79,7 @@ async function answer(
   const person = await lockPresence(tx, notice.eventId, participationId)
   if (!person) return refuse({ code: "no_such_notice" })
   if (!notice.wantsAnswer) return refuse({ code: "no_answer_wanted" })
-  const said = await sayPresence(tx, actor, person, { about: aboutOfNotice(notice), fields, seenVersion }, now)
-  if (said.ok) await tx.noticeRecipient.updateMany({ where: { id, readAt: null }, data: { readAt: now } })
-  return said.ok ? accept(said.value) : said
+  const receipt = await sayPresence(tx, actor, person, { about: aboutOfNotice(notice), fields, seenVersion }, now)
+  if (receipt.ok) await tx.noticeRecipient.updateMany({ where: { id, readAt: null }, data: { readAt: now } })
+  return receipt.ok ? accept(receipt.value) : receipt
 }

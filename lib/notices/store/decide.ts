@@ -85,8 +85,8 @@ export async function writeDecision(
   if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
   if (isAway(standingOf(row)) !== isAway(standingOf({ ...row, decision }))) await raiseDraft(tx, event.id)
   const { participationId, participation } = row
-  const told = { participationId, note, requestId: row.id }
-  await tellDecision(tx, event, { ...told, body: wordsOf(row, decision, event.zone) }, now)
+  const about = { participationId, note, requestId: row.id }
+  await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)
   await writeAudit(tx, actor, {
     eventId: event.id,
     action: "presence.decide",

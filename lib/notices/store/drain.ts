@@ -107,10 +107,10 @@ export async function drainOutbox(
 async function channelDown(
   channel: SendingChannel,
   left: readonly TakenMessage[],
-  said: string,
+  fault: string,
   now: Date,
 ): Promise<void> {
-  const reason = storable(said).slice(0, 500)
+  const reason = storable(fault).slice(0, 500)
   log.error("mail_server", { channel, reason })
   await db().outboxMessage.updateMany({ where: { id: left[0]?.id ?? "" }, data: { lastError: reason } })
   await putBack(left, addMinutes(now, SERVER_MINUTES))

@@ -50,7 +50,7 @@ export function outboxPump(): () => Promise<void> {
     for (const channel of SENDING_CHANNELS) {
       if (
         busy.has(channel) ||
-        !(waiting.some((one) => one.channel === channel) || (channel === "dingtalk" && open.has(channel)))
+        !(waiting.some((group) => group.channel === channel) || (channel === "dingtalk" && open.has(channel)))
       )
         continue
       busy.add(channel)

@@ -94,7 +94,7 @@ export const saveNoticeSettings = (actor: Actor, { eventId, ...asked }: z.output
         usual: wordsFor(locale, "notices")(`short.${kind}`),
       })),
     )
-      .map((one) => ({ ...one, text: asked.shortTexts[one.key] || one.usual }))
+      .map((text) => ({ ...text, text: asked.shortTexts[text.key] || text.usual }))
       .filter(({ text, usual }) => text !== usual)
     const [field] = texts.flatMap(({ kind, text }) => unknownField(kind, text) ?? [])
     if (field) return refuse({ code: "short_field_unknown", field })

@@ -81,19 +81,19 @@ export async function tellPeople(
   const messageTo = ({ id, name, email, phone, route }: (typeof people)[number]): OutgoingMail => {
     const locale = languageOfPerson(id)
     const t = wording(locale)
-    const { short: { kind = "other", gist, ...more } = {}, ...said } = words(locale, id)
+    const { short: { kind = "other", gist, ...more } = {}, ...content } = words(locale, id)
     const mail = composeMail(
-      { answerBy: null, wantsAnswer: false, ...said, eventId, eventTitle: shortTitle, to: email, name, pageOf: id },
+      { answerBy: null, wantsAnswer: false, ...content, eventId, eventTitle: shortTitle, to: email, name, pageOf: id },
       t,
     )
     const values = {
       name,
       event: shortTitle,
-      title: said.title,
-      detail: shortDetail(said.lines.length > 0 ? said.lines : [gist || said.body || said.title], t),
+      title: content.title,
+      detail: shortDetail(content.lines.length > 0 ? content.lines : [gist || content.body || content.title], t),
     }
     const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
-    const forPhones = route.some((one) => one !== "mail") && {
+    const forPhones = route.some((way) => way !== "mail") && {
       phone,
       quiet,
       values,

@@ -48,7 +48,7 @@ export async function dependentsOf(
   const seatsOf = new Map(seated.map(({ planId, _count }) => [planId, _count]))
 
   const bound: Record<string, Dependents> = {}
-  const put = (meetingId: string | null, change: (one: Dependents) => Partial<Dependents>): void => {
+  const put = (meetingId: string | null, change: (dependents: Dependents) => Partial<Dependents>): void => {
     if (meetingId === null) return
     const known = bound[meetingId] ?? NOTHING
     bound[meetingId] = { ...known, ...change(known) }

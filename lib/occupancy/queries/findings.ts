@@ -57,7 +57,7 @@ export async function findingsFor(actor: Actor, eventId: string, tx?: Tx): Promi
     event: access.event,
     plan,
     findings,
-    open: findings.filter((one) => one.waived === null).length,
+    open: findings.filter((finding) => finding.waived === null).length,
     mayEdit: mayEditArea(actor, access.membership, "meetings"),
     mayWaive: mayRunEvent(actor, access.membership),
   }

@@ -54,7 +54,7 @@ async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Aske
 
 /** Meetings of other events in which people of this one take part, one row per person. */
 async function meetingsElsewhere(tx: Tx, { eventId, within, rooms, participants }: Asked): Promise<OutsideHold[]> {
-  const mine = new Set(participants.map((person) => person.personId))
+  const personIds = new Set(participants.map((person) => person.personId))
   const meanwhile = await tx.meeting.findMany({
     where: {
       endsAt: { gt: fromMinutes(within.from) },
@@ -66,7 +66,7 @@ async function meetingsElsewhere(tx: Tx, { eventId, within, rooms, participants 
   })
   if (meanwhile.length === 0) return []
   const shared = await tx.participation.findMany({
-    where: { eventId: { in: meanwhile.map((meeting) => meeting.eventId) }, personId: { in: [...mine] } },
+    where: { eventId: { in: meanwhile.map((meeting) => meeting.eventId) }, personId: { in: [...personIds] } },
     select: { eventId: true },
     distinct: ["eventId"],
   })
@@ -82,7 +82,7 @@ async function meetingsElsewhere(tx: Tx, { eventId, within, rooms, participants 
       const { people, optional } = peopleAt(meeting, roster, presence)
       for (const number of people) {
         const subjectId = roster.people[number]?.personId ?? ""
-        if (mine.has(subjectId))
+        if (personIds.has(subjectId))
           holds.push({
             subjectKind: "PERSON",
             subjectId,

@@ -43,8 +43,8 @@ function movable(finding: Finding, prepared: Prepared): string[] {
   if (finding.kind === "people_unknown") return []
   const ids = finding.kind === "travel_too_short" ? [finding.b, finding.a] : [finding.a, finding.b]
   const real = ids.filter((id): id is string => id !== null && prepared.meetings.get(id)?.from != null)
-  const one = finding.kind === "travel_too_short" || finding.kind === "order_broken"
-  if (one || finding.kind.startsWith("child_")) return real.slice(0, 1)
+  const firstOnly = finding.kind === "travel_too_short" || finding.kind === "order_broken"
+  if (firstOnly || finding.kind.startsWith("child_")) return real.slice(0, 1)
   return real.sort((x, y) => prepared.peopleOf(x).length - prepared.peopleOf(y).length)
 }
 
@@ -55,14 +55,14 @@ const amount = <C extends AgainstReason["code"]>(fit: RoomFit, code: C): Extract
 function roomAlternatives(finder: Finder, limit = 3): RoomAlternative[] {
   const { meetingId, now } = finder.ask
   if (meetingId === null || now === null) return []
-  const here = now.roomId === null ? undefined : finder.prepared.rooms.get(now.roomId)
+  const currentRoom = now.roomId === null ? undefined : finder.prepared.rooms.get(now.roomId)
   return roomFits(finder, now)
     .filter((fit) => fit.verdict !== "no" && fit.roomId !== now.roomId)
     .filter((fit) => !fit.against.some(({ code }) => code === "lacks" || code === "no_layout"))
     .slice(0, limit)
     .map((fit): RoomAlternative => {
       const room = finder.prepared.rooms.get(fit.roomId)
-      const sameVenue = room?.venueId === here?.venueId
+      const sameVenue = room?.venueId === currentRoom?.venueId
       return {
         kind: "room",
         meetingId,
@@ -71,7 +71,7 @@ function roomAlternatives(finder: Finder, limit = 3): RoomAlternative[] {
         expected: fit.expected,
         floor: room?.floor ?? "",
         sameVenue,
-        sameFloor: sameVenue && room?.floor === here?.floor,
+        sameFloor: sameVenue && room?.floor === currentRoom?.floor,
         shortBy: amount(fit, "too_small")?.short ?? 0,
         wait: amount(fit, "free_later")?.wait ?? 0,
       }

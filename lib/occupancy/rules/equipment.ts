@@ -6,5 +6,5 @@ const plain = (words: string): string => words.trim().toLowerCase()
  */
 export function missingEquipment(equipment: readonly string[], wanted: readonly string[]): string[] {
   const there = equipment.map(plain)
-  return wanted.filter((one) => plain(one) !== "" && !there.some((thing) => thing.includes(plain(one))))
+  return wanted.filter((needed) => plain(needed) !== "" && !there.some((thing) => thing.includes(plain(needed))))
 }

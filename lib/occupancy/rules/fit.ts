@@ -14,7 +14,7 @@ export const expectedPeople = (meeting: MeetingPlan, prepared: Prepared): Int32A
 
 /** The seats in the requested layout, or in the room's usual one if none or an unknown one was requested. */
 export function seatsOf(room: RoomDto, layout: string): { layout: string; capacity: number } {
-  const wanted = room.layouts.find((one) => one.layout === layout) ?? room.layouts[0]
+  const wanted = room.layouts.find((setup) => setup.layout === layout) ?? room.layouts[0]
   return wanted ?? { layout, capacity: room.capacity }
 }
 
@@ -23,9 +23,12 @@ export function confirmationLack(
   meeting: MeetingPlan,
   confirmations: readonly Confirmation[],
 ): "none" | "requested" | "declined" | "lapsed" | null {
-  const mine = confirmations.filter((one) => one.meetingId === meeting.id)
-  const exact = mine.find((one) => one.roomId === meeting.roomId && one.from === meeting.from && one.to === meeting.to)
-  if (!exact) return mine.length > 0 ? "lapsed" : "none"
+  const ofMeeting = confirmations.filter((confirmation) => confirmation.meetingId === meeting.id)
+  const exact = ofMeeting.find(
+    (confirmation) =>
+      confirmation.roomId === meeting.roomId && confirmation.from === meeting.from && confirmation.to === meeting.to,
+  )
+  if (!exact) return ofMeeting.length > 0 ? "lapsed" : "none"
   if (exact.status === "CONFIRMED") return null
   return exact.status === "REQUESTED" ? "requested" : "declined"
 }

@@ -20,15 +20,15 @@ function everybody(parts: readonly Finding[], { roster }: Prepared): string[] {
  * the plan.
  */
 export function mergeFindings(findings: readonly Finding[], prepared: Prepared): Finding[] {
-  const told: Told[] = findings.filter(ofPeople).flatMap((finding) => {
+  const clashes: Told[] = findings.filter(ofPeople).flatMap((finding) => {
     const { a, b, outsideTitle, from, to } = finding
     if (b === null) return []
     return [{ a, b, outsideTitle, from, to, people: [], mild: !blocksPublishing(finding), finding }]
   })
   const place = new Map<Finding, Finding | null>()
-  for (const kind of new Set(told.map(({ finding }) => finding.kind)))
+  for (const kind of new Set(clashes.map(({ finding }) => finding.kind)))
     for (const { a, b, pairs } of groupPairs(
-      told.filter(({ finding }) => finding.kind === kind),
+      clashes.filter(({ finding }) => finding.kind === kind),
       prepared,
     )) {
       if (pairs.length < 2) continue
@@ -47,7 +47,7 @@ export function mergeFindings(findings: readonly Finding[], prepared: Prepared):
       })
     }
   return findings.flatMap((finding) => {
-    const told = place.get(finding)
-    return told === null ? [] : [told ?? finding]
+    const gathered = place.get(finding)
+    return gathered === null ? [] : [gathered ?? finding]
   })
 }

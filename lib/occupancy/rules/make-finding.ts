@@ -31,11 +31,11 @@ export function makeFinding(data: FindingData, parts: Parts, prepared: Prepared)
   const severity = judgedSeverity(severityIn(prepared.plan.settings, ruleOf(data)), atMost) ?? "warning"
   const pairs = parts.pairs ?? (b === null ? [] : [{ a, b, people }])
   const id = `${data.kind}:${a}${b === null ? "" : `:${b}`}${tag === undefined ? "" : `:${tag}`}`
-  const one = covered(a, prepared)
+  const first = covered(a, prepared)
   const other = covered(b, prepared)
-  const side = (member: string): string => (member === a ? one : member === b ? other : covered(member, prepared))
+  const side = (member: string): string => (member === a ? first : member === b ? other : covered(member, prepared))
   // Stored waivers refer to this text. Changing the order of its parts would invalidate them all.
-  let what = `${JSON.stringify(data)}|${from}|${to}|${one}|${other}`
+  let what = `${JSON.stringify(data)}|${from}|${to}|${first}|${other}`
   for (const pair of pairs) what += `|${side(pair.a)}|${side(pair.b)}`
   what += `|${people.length < 2 ? people.join() : [...people].sort().join()}`
   return {

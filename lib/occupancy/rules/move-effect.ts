@@ -29,14 +29,14 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
   const before = prepare(plan)
   const now = findConflicts(plan, before)
   const then = findConflicts(planWith(plan, moved))
-  const nowIds = new Set(now.map((one) => one.id))
-  const thenIds = new Set(then.map((one) => one.id))
+  const nowIds = new Set(now.map((finding) => finding.id))
+  const thenIds = new Set(then.map((finding) => finding.id))
   const numbers = new Set(moved.flatMap((meeting) => Array.from(before.peopleOf(meeting.id))))
   return {
     moved,
-    arising: then.filter((one) => !nowIds.has(one.id)),
-    solved: now.filter((one) => !thenIds.has(one.id)),
-    remaining: then.filter((one) => nowIds.has(one.id)),
+    arising: then.filter((finding) => !nowIds.has(finding.id)),
+    solved: now.filter((finding) => !thenIds.has(finding.id)),
+    remaining: then.filter((finding) => nowIds.has(finding.id)),
     people: idsOf(
       [...numbers].sort((x, y) => x - y),
       before.roster,

@@ -55,16 +55,16 @@ export function moveImpact(
     const now = before(meeting.id)
     const { from, to, roomId } = meeting
     if (now && now.from === from && now.to === to && now.roomId === roomId) continue
-    const { confirmed, ...one } = bound[meeting.id] ?? NOTHING
-    sum.seats += one.seats
-    sum.otherRoom ||= one.seats > 0 && now?.roomId !== roomId
-    sum.notices += one.notices
-    sum.prints += one.prints
-    sum.published += one.published ? 1 : 0
+    const { confirmed, ...dependents } = bound[meeting.id] ?? NOTHING
+    sum.seats += dependents.seats
+    sum.otherRoom ||= dependents.seats > 0 && now?.roomId !== roomId
+    sum.notices += dependents.notices
+    sum.prints += dependents.prints
+    sum.published += dependents.published ? 1 : 0
     if (confirmed && (confirmed.roomId !== roomId || confirmed.from !== from || confirmed.to !== to)) sum.lapsing += 1
-    tasks.push(...one.tasks)
-    if (now?.from !== from) owners.push(...(one.owners ?? []))
-    if (now?.to !== to) owners.push(...(one.ownersAfter ?? []))
+    tasks.push(...dependents.tasks)
+    if (now?.from !== from) owners.push(...(dependents.owners ?? []))
+    if (now?.to !== to) owners.push(...(dependents.ownersAfter ?? []))
   }
   return { ...sum, tasks, owners: owners.length > 0 ? [...new Set(owners)] : undefined }
 }

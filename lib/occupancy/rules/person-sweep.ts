@@ -16,12 +16,12 @@ export type PersonSweep = {
 function byPair({ count, a, b, person }: Triples, slotCount: number): SlotPair[] {
   const book = new Map<number, SlotPair>()
   for (let i = 0; i < count; i += 1) {
-    const one = a[i] as number
+    const first = a[i] as number
     const other = b[i] as number
-    const key = one * slotCount + other
+    const key = first * slotCount + other
     const known = book.get(key)
     if (known) known.people.push(person[i] as number)
-    else book.set(key, { a: one, b: other, people: [person[i] as number] })
+    else book.set(key, { a: first, b: other, people: [person[i] as number] })
   }
   return [...book.values()]
 }

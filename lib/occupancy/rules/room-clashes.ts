@@ -50,18 +50,20 @@ export function claimsByRoom(prepared: Prepared): Map<string, Claim[]> {
 }
 
 /** Puts two claims in a fixed order: meetings of this plan first, then by start, then by position in the plan. */
-function inTurn(one: Claim, other: Claim, prepared: Prepared): [Claim, Claim] {
-  if (one.outsideTitle !== null || other.outsideTitle !== null)
-    return one.outsideTitle === null ? [one, other] : [other, one]
+function inTurn(first: Claim, other: Claim, prepared: Prepared): [Claim, Claim] {
+  if (first.outsideTitle !== null || other.outsideTitle !== null)
+    return first.outsideTitle === null ? [first, other] : [other, first]
   const place = (claim: Claim): number => prepared.order.get(claim.members[0]?.id ?? "") ?? 0
-  return one.from < other.from || (one.from === other.from && place(one) < place(other)) ? [one, other] : [other, one]
+  return first.from < other.from || (first.from === other.from && place(first) < place(other))
+    ? [first, other]
+    : [other, first]
 }
 
 /** Of two families, the two meetings that overlap longest, or else are closest. */
-function nearestPair(one: Claim, other: Claim): [Interval & { id: string }, Interval & { id: string }] {
+function nearestPair(first: Claim, other: Claim): [Interval & { id: string }, Interval & { id: string }] {
   let best: [Interval & { id: string }, Interval & { id: string }] | null = null
   let bestScore = Number.NEGATIVE_INFINITY
-  for (const a of one.members)
+  for (const a of first.members)
     for (const b of other.members) {
       const score = Math.min(a.to, b.to) - Math.max(a.from, b.from)
       if (score > bestScore) {
@@ -81,20 +83,20 @@ function sharedPeople(a: Int32Array, b: Int32Array): number[] {
 
 /** The finding for two overlapping claims on one room, including set-up and clear-away. */
 export function clash(first: Claim, second: Claim, prepared: Prepared): Finding {
-  const [one, other] = inTurn(first, second, prepared)
-  const [x, y] = nearestPair(one, other)
+  const [earlier, other] = inTurn(first, second, prepared)
+  const [x, y] = nearestPair(earlier, other)
   const [a, b] = other.outsideTitle === null && y.from < x.from ? [y, x] : [x, y]
-  const withMarginsFrom = Math.max(one.from, other.from)
-  const withMarginsTo = Math.min(one.to, other.to)
+  const withMarginsFrom = Math.max(earlier.from, other.from)
+  const withMarginsTo = Math.min(earlier.to, other.to)
   const marginOnly = !overlaps(a, b)
   const from = marginOnly ? withMarginsFrom : Math.max(a.from, b.from)
   const to = marginOnly ? withMarginsTo : Math.min(a.to, b.to)
   const people = marginOnly
     ? []
     : idsOf(sharedPeople(prepared.peopleOf(a.id), prepared.peopleOf(b.id)), prepared.roster)
-  const data = { kind: "room_taken", roomId: one.roomId, marginOnly, withMarginsFrom, withMarginsTo } as const
-  const outsideTitle = one.outsideTitle ?? other.outsideTitle
-  const atMost = one.tentative || other.tentative ? "warning" : "blocksSaving"
+  const data = { kind: "room_taken", roomId: earlier.roomId, marginOnly, withMarginsFrom, withMarginsTo } as const
+  const outsideTitle = earlier.outsideTitle ?? other.outsideTitle
+  const atMost = earlier.tentative || other.tentative ? "warning" : "blocksSaving"
   return makeFinding(data, { a: a.id, b: b.id, outsideTitle, from, to, minutes: to - from, people, atMost }, prepared)
 }
 

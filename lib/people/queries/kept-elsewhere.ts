@@ -23,7 +23,7 @@ export async function keptElsewhere(
     where: { userId, eventId: { in: uses.map((use) => use.eventId) } },
     select: { eventId: true, areas: true },
   })
-  const membershipIn = new Map(memberships.map((one) => [one.eventId, one]))
+  const membershipIn = new Map(memberships.map((membership) => [membership.eventId, membership]))
   return new Set(
     uses.flatMap((use) => (mayEditArea(actor, membershipIn.get(use.eventId) ?? null, "people") ? [] : use.personIds)),
   )

@@ -64,9 +64,9 @@ export function namesBeside<P extends Namesake>(
 ): Map<string, string> {
   const names = new Map<string, string>()
   for (const same of byKey(people, (person) => `${person.name}/${shown(person)}`)) {
-    const told = same.length === 1 ? [""] : tell(same, TELLERS)
+    const annotations = same.length === 1 ? [""] : tell(same, TELLERS)
     same.forEach((person, index) => {
-      names.set(person.id, bracketed(person.name, told[index] ?? ""))
+      names.set(person.id, bracketed(person.name, annotations[index] ?? ""))
     })
   }
   return names
@@ -95,12 +95,12 @@ export function listedNames(people: readonly Namesake[], { groupShown = false } 
   const shown = new Map<string, string>()
   const key = (person: Namesake): string => (groupShown ? `${person.name}/${person.groupShortName}` : person.name)
   for (const same of byKey(people, key)) {
-    const told = tell(
+    const annotations = tell(
       same,
       LIST_TELLERS.map((teller) => (person) => phrases([...marks(person), teller(person)], "zh-CN")),
     )
     same.forEach((person, index) => {
-      const own = told[index] ?? ""
+      const own = annotations[index] ?? ""
       const annotation = /^\d+$/.test(own) ? phrases([...marks(person), own], "zh-CN") : own
       shown.set(person.id, bracketed(person.name, annotation))
     })

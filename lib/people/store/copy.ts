@@ -26,16 +26,16 @@ export const copyParticipants = (actor: Actor, ask: { eventId: string; fromEvent
     if (!from || !maySeePersonalData(actor, from.membership)) return refuse({ code: "no_such_event" })
     const people = await listedPeople(ask.fromEventId, tx, ask.ids)
     if (people.length === 0 || people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
-    const here = await tx.participation.findMany({
+    const existing = await tx.participation.findMany({
       where: { eventId: ask.eventId },
       select: { personId: true, listNumber: true },
     })
-    const listed = new Set(here.map(({ personId }) => personId))
+    const listed = new Set(existing.map(({ personId }) => personId))
     const groups = await tx.group.findMany({
       where: { eventId: ask.eventId },
       select: { id: true, kind: true, name: true },
     })
-    let listNumber = Math.max(0, ...here.map((row) => row.listNumber))
+    let listNumber = Math.max(0, ...existing.map((row) => row.listNumber))
     const rows = people
       .filter(({ personId }) => !listed.has(personId))
       .map((person) => ({

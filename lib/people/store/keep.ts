@@ -77,13 +77,13 @@ function keepPeople(
       // Those who are not on the list can be named by nothing else.
       title:
         code === "people_added" || code === "people_removed"
-          ? enumerated(people.slice(0, 3).map((one) => one.name))
+          ? enumerated(people.slice(0, 3).map((person) => person.name))
           : "",
       fields: fields.map((field) => (field === "groupId" ? "groupName" : field)),
       count: people.length,
     },
     who: people,
-    touched: people.flatMap((one) => [one.id, ...parts(one).map((field) => `${one.id}.${field}`)]),
+    touched: people.flatMap((person) => [person.id, ...parts(person).map((field) => `${person.id}.${field}`)]),
     data: { people },
   })
 }

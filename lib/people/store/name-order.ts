@@ -10,16 +10,22 @@ import type { SortAsAsk, StrokesAsk } from "../schema/name-order"
 type Statement = { subject: { kind: string; id: string; title: string }; action: string; before: string; after: string }
 
 /** Saves changed settings with one audit row. Writes nothing when nothing changed. */
-async function state(tx: Tx, actor: Actor, eventId: string, settings: EventSettings, said: Statement): Promise<void> {
-  if (said.before === said.after) return
+async function state(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  settings: EventSettings,
+  statement: Statement,
+): Promise<void> {
+  if (statement.before === statement.after) return
   await tx.event.update({ where: { id: eventId }, data: { settings } })
-  const { subject, action, before, after } = said
+  const { subject, action, before, after } = statement
   const key = action === "people.strokes" ? "strokes" : "spelling"
   await writeAudit(tx, actor, { eventId, action, subject, before: { [key]: before }, after: { [key]: after } })
 }
 
 const without = <V>(record: Readonly<Record<string, V>>, key: string): Record<string, V> =>
-  Object.fromEntries(Object.entries(record).filter(([one]) => one !== key))
+  Object.fromEntries(Object.entries(record).filter(([name]) => name !== key))
 
 /**
  * Sets the strokes of one character (handbook §2.3: asked for, never guessed); null removes them. Requires the area

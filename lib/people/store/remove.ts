@@ -14,7 +14,7 @@ export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boole
   const none = { none: {} }
   const tasks = { ownedTasks: none, helpedTasks: none, backedTasks: none, ledTasks: none, ownedAreas: none }
   const duty = { shifts: none, dutyMember: null, dutyLeave: none, ownedPlans: none, backedPlans: none }
-  const said = {
+  const cleared = {
     channelChoice: null,
     unitReply: null,
     unitAgents: none,
@@ -32,7 +32,7 @@ export async function haveNothing(tx: Tx, ids: readonly string[]): Promise<boole
     card: null,
     mandateChanges: none,
     ...tasks,
-    ...said,
+    ...cleared,
     ...duty,
   }
   return (await tx.participation.count({ where })) === new Set(ids).size

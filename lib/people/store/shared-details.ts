@@ -17,7 +17,7 @@ export async function tellOtherEvents(
   eventId: string,
   changed: readonly ChangedDetails[],
 ): Promise<void> {
-  const byId = new Map(changed.map((one) => [one.personId, one]))
+  const byId = new Map(changed.map((change) => [change.personId, change]))
   if (byId.size === 0) return
   const uses = await tx.$queryRaw<{ id: string; eventId: string; personId: string }[]>`
     SELECT p.id, p."eventId", p."personId" FROM "Participation" p JOIN "Event" e ON e.id = p."eventId"
@@ -28,10 +28,10 @@ export async function tellOtherEvents(
     UPDATE "Event" SET "draftRevision" = "draftRevision" + 1
     WHERE id IN (SELECT id FROM "Event" WHERE id = ANY(${eventIds}) ORDER BY id FOR UPDATE SKIP LOCKED)`
   const records = uses.flatMap((use): AuditRecord[] => {
-    const one = byId.get(use.personId)
-    if (!one) return []
-    const subject = { kind: "participation", id: use.id, title: one.name }
-    return [{ eventId: use.eventId, action: "people.update", subject, before: one.before, after: one.after }]
+    const change = byId.get(use.personId)
+    if (!change) return []
+    const subject = { kind: "participation", id: use.id, title: change.name }
+    return [{ eventId: use.eventId, action: "people.update", subject, before: change.before, after: change.after }]
   })
   for (const part of inParts(records)) await writeAudits(tx, actor, part)
 }

@@ -23,8 +23,8 @@ export async function turnPeople(tx: Tx, actor: Actor, eventId: string, data: un
   const opened = await openDraft(tx, actor, eventId, "people")
   if (!opened.ok) return opened
   const action = redo ? "people.redo" : "people.undo"
-  const changes = peopleStep.open(data).people.map(({ before, after, ...one }) => ({
-    ...one,
+  const changes = peopleStep.open(data).people.map(({ before, after, ...person }) => ({
+    ...person,
     before: redo ? before : after,
     after: redo ? after : before,
   }))

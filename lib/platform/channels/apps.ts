@@ -124,20 +124,20 @@ const VENDORS: Readonly<Record<"wecom" | "dingtalk" | "feishu", Vendor>> = {
 }
 
 const codeIn = ({ sub_code, errcode, code }: Answer): number => Number(sub_code ?? errcode ?? code)
-const wordsIn = (said: Answer): string => `${codeIn(said)} ${said.errmsg ?? said.msg ?? ""}`
+const wordsIn = (reply: Answer): string => `${codeIn(reply)} ${reply.errmsg ?? reply.msg ?? ""}`
 /** 钉钉: the same words have reached this person today. */
 const SENT_BEFORE = "143106"
 
 async function dingtalkReport(call: Call, agent: number, providerId: string): Promise<DeliveryReport | null> {
-  const { send_result: said } = await call("/topapi/message/corpconversation/getsendresult", {
+  const { send_result: result } = await call("/topapi/message/corpconversation/getsendresult", {
     agent_id: agent,
     task_id: Number(providerId),
   })
-  if (!said) return null
-  const forbidden = said.forbidden_list[0]?.code
-  if (said.read_user_id_list.length > 0) return { providerId, state: "read" }
-  if (said.unread_user_id_list.length > 0 || forbidden === SENT_BEFORE) return { providerId, state: "delivered" }
-  return forbidden || said.invalid_user_id_list[0] || said.failed_user_id_list[0]
+  if (!result) return null
+  const forbidden = result.forbidden_list[0]?.code
+  if (result.read_user_id_list.length > 0) return { providerId, state: "read" }
+  if (result.unread_user_id_list.length > 0 || forbidden === SENT_BEFORE) return { providerId, state: "delivered" }
+  return forbidden || result.invalid_user_id_list[0] || result.failed_user_id_list[0]
     ? { providerId, state: "failed", reason: forbidden ?? "no_member" }
     : null
 }
@@ -156,16 +156,16 @@ export function appTransport(kind: keyof typeof VENDORS, settings: ChannelSettin
       token = given.access_token ?? given.tenant_access_token ?? ""
       if (token === "") throw new NotSent("server", wordsIn(given))
     }
-    const said = await (vendor.bearer
+    const reply = await (vendor.bearer
       ? askVendor(answer, url + path, { body, sends, headers: { Authorization: `Bearer ${token}` } })
       : askVendor(answer, `${url}${path}?access_token=${encodeURIComponent(token)}`, { body, sends }))
-    const code = codeIn(said)
-    if (code === 0 || (!sends && vendor.nobody.includes(code))) return said
+    const code = codeIn(reply)
+    if (code === 0 || (!sends && vendor.nobody.includes(code))) return reply
     if (vendor.nobody.includes(code)) throw new NotSent("never", "no_member")
     if (!vendor.expired.includes(code))
-      throw new NotSent(vendor.busy.includes(code) ? "server" : "later", wordsIn(said))
+      throw new NotSent(vendor.busy.includes(code) ? "server" : "later", wordsIn(reply))
     token = ""
-    if (fresh) throw new NotSent("server", wordsIn(said))
+    if (fresh) throw new NotSent("server", wordsIn(reply))
     return call(path, body, sends)
   }
   const agent = Number(settings.agent)
@@ -199,7 +199,8 @@ export const robotTransport = ({ provider, secret }: ChannelSettings): MailTrans
             ...(key && { timestamp, sign: createHmac("sha256", signed).digest("base64") }),
           }
         : { msgtype: "text", text: { content: text } }
-    const said = await askVendor(answer, url.href, { body, sends: true })
-    if (codeIn(said) !== 0) throw new NotSent(ROBOT_TOO_FAST.includes(codeIn(said)) ? "server" : "never", wordsIn(said))
+    const reply = await askVendor(answer, url.href, { body, sends: true })
+    if (codeIn(reply) !== 0)
+      throw new NotSent(ROBOT_TOO_FAST.includes(codeIn(reply)) ? "server" : "never", wordsIn(reply))
     return undefined
   })

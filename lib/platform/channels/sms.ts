@@ -34,13 +34,13 @@ const gateway: Send = async ({ url, secret, sign, template }, mail) => {
   })
   const timestamp = String(Math.floor(Date.now() / 1000))
   const headers = { "X-Timestamp": timestamp, "X-Signature": hmac(secret, `${timestamp}\n${body}`).toString("hex") }
-  const said = await askVendor(z.object({ ok: z.boolean(), id: word, reason: word }), url, {
+  const reply = await askVendor(z.object({ ok: z.boolean(), id: word, reason: word }), url, {
     body,
     headers,
     sends: true,
   })
-  if (!said.ok) throw new NotSent("never", said.reason ?? "refused")
-  return said.id ?? messageMark(mail)
+  if (!reply.ok) throw new NotSent("never", reply.reason ?? "refused")
+  return reply.id ?? messageMark(mail)
 }
 
 const percent = (text: string): string =>
@@ -126,8 +126,8 @@ const tencent: Send = async (settings, mail) => {
     "X-TC-Region": "ap-guangzhou",
     "X-TC-Timestamp": String(seconds),
   }
-  const { Response: said } = await askVendor(tencentAnswer, url, { body, headers, sends: true })
-  const { Code = "", SerialNo } = said.Error ?? said.SendStatusSet?.[0] ?? {}
+  const { Response: reply } = await askVendor(tencentAnswer, url, { body, headers, sends: true })
+  const { Code = "", SerialNo } = reply.Error ?? reply.SendStatusSet?.[0] ?? {}
   if (Code === "Ok") return SerialNo
   throw new NotSent(
     Code.startsWith("LimitExceeded.Phone")
@@ -154,17 +154,17 @@ export const postedReports = z
         .object({ id, state: z.enum(["delivered", "read", "failed"]), reason: word })
         .transform(({ id: providerId, ...rest }): DeliveryReport => ({ providerId, ...rest })),
       z.object({ biz_id: id, success: z.boolean(), err_code: word }).transform(
-        (one): DeliveryReport => ({
-          providerId: one.biz_id,
-          state: one.success ? "delivered" : "failed",
-          reason: one.err_code,
+        (report): DeliveryReport => ({
+          providerId: report.biz_id,
+          state: report.success ? "delivered" : "failed",
+          reason: report.err_code,
         }),
       ),
       z.object({ sid: id, report_status: z.string(), errmsg: word }).transform(
-        (one): DeliveryReport => ({
-          providerId: one.sid,
-          state: one.report_status === "SUCCESS" ? "delivered" : "failed",
-          reason: one.errmsg,
+        (report): DeliveryReport => ({
+          providerId: report.sid,
+          state: report.report_status === "SUCCESS" ? "delivered" : "failed",
+          reason: report.errmsg,
         }),
       ),
     ]),

@@ -71,7 +71,7 @@ function delimiterOf(text: string): string {
   const named = /^sep=(.)\r?\n/.exec(text)?.[1]
   if (named) return named
   const found = DELIMITERS.map((mark) => ({ mark, ...evenness(text, mark) }))
-  return found.reduce((best, one) => (one.share > best.share + 0.01 ? one : best)).mark
+  return found.reduce((best, candidate) => (candidate.share > best.share + 0.01 ? candidate : best)).mark
 }
 
 /** Binary data has zeros, or is mostly control characters. A stray one in a text does no harm. */

@@ -6,8 +6,8 @@ const storableCell = (cell: Cell): Cell => {
   if (typeof cell === "string") return storable(cell)
   return isFormula(cell) ? { ...cell, text: storable(cell.text) } : cell
 }
-const isSame = (one: Cell, other: Cell): boolean =>
-  isFormula(one) && isFormula(other) ? one.text === other.text : one === other
+const isSame = (first: Cell, other: Cell): boolean =>
+  isFormula(first) && isFormula(other) ? first.text === other.text : first === other
 
 /** The table without characters the database cannot hold, and a note that names the cells they stood in. */
 export function storableTable(table: Table): Table {

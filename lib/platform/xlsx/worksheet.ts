@@ -82,7 +82,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
   const hiddenRows = new Set<number>()
   const hiddenColumns = new Set<number>()
   const struckRows = new Set<number>()
-  const said = new Set<number>()
+  const hiddenUsed = new Set<number>()
   let results = 0
   let hiddenRow = false
   let row = 0
@@ -105,7 +105,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
     if (formula !== null && value === result) results += 1
     if (hiddenRow) hiddenRows.add(row)
     if (book.styles[style]?.struck) struckRows.add(row)
-    if (hiddenColumns.has(column)) said.add(column)
+    if (hiddenColumns.has(column)) hiddenUsed.add(column)
     while (rows.length < row) rows.push([])
     const cells = rows[row - 1]
     if (!cells) return
@@ -134,7 +134,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
         hiddenRow = isTrue(attribute(attributes, "hidden"))
       } else if (name === "col" && isTrue(attribute(attributes, "hidden"))) {
         const last = Math.min(Number(attribute(attributes, "max")), MAX_COLUMNS)
-        for (let one = Number(attribute(attributes, "min")); one <= last; one++) hiddenColumns.add(one)
+        for (let hidden = Number(attribute(attributes, "min")); hidden <= last; hidden++) hiddenColumns.add(hidden)
       } else if (name === "rPh") phonetic = true
       else if (name === "mergeCell") merges.push(attribute(attributes, "ref") ?? "")
     },
@@ -157,7 +157,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
     ...noted("struck_rows", [...struckRows].map(String)),
     ...noted(
       "hidden_columns",
-      [...said].map((one) => columnName(one - 1)),
+      [...hiddenUsed].map((number) => columnName(number - 1)),
     ),
     ...(results > 0 ? [{ code: "formula_results", data: { sheet, count: results } }] : []),
   ]

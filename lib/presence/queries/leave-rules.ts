@@ -41,7 +41,7 @@ export async function leaveMarks(event: EventHead, tx: Tx = db()): Promise<Map<s
   const requests = rows.map((row) => ({ ...row, scope: scopeOf(row), meetingStart: row.meeting?.startsAt ?? null }))
   const granted = groupedBy(
     requests.filter(({ decision }) => decision === "APPROVED"),
-    (one) => one.participationId,
+    (request) => request.participationId,
   )
   return new Map(
     requests.map((request) => {

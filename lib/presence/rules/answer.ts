@@ -57,8 +57,8 @@ export function decideAnswer(
     substitutePhone: stands ? phone : "",
     decision: attends ? null : "PENDING",
   }
-  const said = ["answer", "reason", "substituteName", "substitutePost", "substitutePhone"] as const
-  const same = before.decision !== "REFUSED" && said.every((field) => before[field] === receipt[field])
+  const compared = ["answer", "reason", "substituteName", "substitutePost", "substitutePhone"] as const
+  const same = before.decision !== "REFUSED" && compared.every((field) => before[field] === receipt[field])
   return accept(
     same ? { receipt: { ...receipt, decision: before.decision }, changed: false } : { receipt, changed: true },
   )

@@ -20,12 +20,12 @@ export type Said = {
 /** Everything that was said, by participation id. People about whom nothing was said come. */
 export type Presence = ReadonlyMap<string, readonly Said[]>
 
-export function presenceIndex(said: readonly Said[]): Presence {
+export function presenceIndex(receipts: readonly Said[]): Presence {
   const index = new Map<string, Said[]>()
-  for (const one of said) {
-    const known = index.get(one.participationId)
-    if (known) known.push(one)
-    else index.set(one.participationId, [one])
+  for (const receipt of receipts) {
+    const known = index.get(receipt.participationId)
+    if (known) known.push(receipt)
+    else index.set(receipt.participationId, [receipt])
   }
   return index
 }
@@ -41,17 +41,17 @@ export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | 
  * approved absence goes before a requested one, then the newest counts.
  */
 export function awayFrom(presence: Presence, participationId: string, meeting: Held): Away | null {
-  const said = presence.get(participationId)?.filter((one) => scopeCovers(one.scope, meeting)) ?? []
-  const attends = said.filter((one) => one.answer === "ATTEND")
-  const absences = said.flatMap((one): Away[] => {
-    const standing = standingOf(one)
+  const receipts = presence.get(participationId)?.filter((receipt) => scopeCovers(receipt.scope, meeting)) ?? []
+  const attends = receipts.filter((receipt) => receipt.answer === "ATTEND")
+  const absences = receipts.flatMap((receipt): Away[] => {
+    const standing = standingOf(receipt)
     if (standing === "unanswered" || standing === "attends" || standing === "refused") return []
-    const comes = attends.some((other) => narrowness(other) > narrowness(one) && other.saidAt > one.saidAt)
-    return comes ? [] : [{ ...one, standing }]
+    const comes = attends.some((other) => narrowness(other) > narrowness(receipt) && other.saidAt > receipt.saidAt)
+    return comes ? [] : [{ ...receipt, standing }]
   })
-  const decided = absences.filter((one) => isAway(one.standing))
+  const decided = absences.filter((absence) => isAway(absence.standing))
   return (decided.length > 0 ? decided : absences).reduce<Away | null>(
-    (newest, one) => (newest === null || one.saidAt > newest.saidAt ? one : newest),
+    (newest, absence) => (newest === null || absence.saidAt > newest.saidAt ? absence : newest),
     null,
   )
 }

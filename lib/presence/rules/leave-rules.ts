@@ -8,7 +8,7 @@ export const askedLate = (askedOn: string, from: string, days: number): boolean 
 
 /** Whether a reason names one of a closed list. An empty list allows any (handbook §3.8, 运城). */
 export const isListedReason = (reason: string, valid: readonly string[]): boolean =>
-  valid.length === 0 || valid.some((one) => reason.includes(one))
+  valid.length === 0 || valid.some((allowed) => reason.includes(allowed))
 
 type Leave = { readonly scope: PresenceScope; readonly meetingStart: Date | null }
 

@@ -33,11 +33,11 @@ export function comingNumbers(
   { people, numberOf }: RosterIndex,
   presence: Presence,
 ): Int32Array {
-  const held = heldOf(meeting)
+  const occasion = heldOf(meeting)
   const asked = [...presence.keys()].filter((id) => numbers.includes(numberOf.get(id) ?? -1))
-  if (absentOf(asked, presence, held).length === 0) return numbers
+  if (absentOf(asked, presence, occasion).length === 0) return numbers
   const ids = Array.from(numbers, (number) => people[number]?.id ?? "")
-  return Int32Array.from(whoComes(ids, presence, held).flatMap((id) => numberOf.get(id) ?? [])).sort()
+  return Int32Array.from(whoComes(ids, presence, occasion).flatMap((id) => numberOf.get(id) ?? [])).sort()
 }
 
 /**
@@ -45,10 +45,11 @@ export function comingNumbers(
  * them who does not come. So a list can name people on leave, and a chart leaves them out.
  */
 export function frozenLists(meeting: MeetingPlan, roster: Roster, presence: Presence) {
-  const held = heldOf(meeting)
-  const inRole = (role: ScopeRole): string[] => listedAt(resolveScope(meeting.scopes, roster, [role]), presence, held)
-  const away = absentOf(resolveScope(meeting.scopes, roster), presence, held).flatMap((one): FrozenAway[] => {
-    const { participationId, standing, substituteId } = one
+  const occasion = heldOf(meeting)
+  const inRole = (role: ScopeRole): string[] =>
+    listedAt(resolveScope(meeting.scopes, roster, [role]), presence, occasion)
+  const away = absentOf(resolveScope(meeting.scopes, roster), presence, occasion).flatMap((absence): FrozenAway[] => {
+    const { participationId, standing, substituteId } = absence
     return isAway(standing) ? [{ participationId, standing, substituteId }] : []
   })
   return {

@@ -23,9 +23,9 @@ export const plainPresence = (presence: Presence): PlainSaid[] =>
 
 const dateOf = (time: number | null): Date | null => (time === null ? null : new Date(time))
 
-export const presenceOfPlain = (said: readonly PlainSaid[]): Presence =>
+export const presenceOfPlain = (receipts: readonly PlainSaid[]): Presence =>
   presenceIndex(
-    said.map(({ meetingId, from, to, saidAt, ...about }) => ({
+    receipts.map(({ meetingId, from, to, saidAt, ...about }) => ({
       ...about,
       scope: scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) }),
       saidAt: new Date(saidAt),

@@ -31,8 +31,8 @@ export const askLeave = (
     if (!scope.ok) return scope
     const ask = { about: { ...scope.value, noticeId: null }, seenVersion: version }
     const fields = answerFields.parse({ answer: "LEAVE", reason })
-    const said = await sayPresence(tx, delegate, person, { ...ask, fields }, now)
-    if (!said.ok || part.part === "event") return said
+    const receipt = await sayPresence(tx, delegate, person, { ...ask, fields }, now)
+    if (!receipt.ok || part.part === "event") return receipt
     const about = { ...WHOLE_EVENT, noticeId: null }
     const known = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
     const rest = answerFields.parse({ answer: "ATTEND" })

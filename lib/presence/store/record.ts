@@ -35,9 +35,9 @@ export async function recordAbsence(
   const person = await lockPresence(tx, eventId, participationId)
   if (!person) return refuse({ code: "no_such_person" })
   const about = { ...scope, noticeId: null }
-  const said = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
-  if (!said.ok) return said
-  const { presenceId } = said.value
+  const receipt = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
+  if (!receipt.ok) return receipt
+  const { presenceId } = receipt.value
   const decidedByName = approvedBy || actor.name
   await tx.presence.update({
     where: { id: presenceId },

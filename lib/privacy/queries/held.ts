@@ -245,11 +245,11 @@ async function contactHeld(ids: string[], { locale, stamp }: LineWords): Promise
       ],
     ),
     ...choices.map(
-      (one): HeldLine => [
+      (choice): HeldLine => [
         channels("own"),
         "",
         listed(
-          channelOrder.parse(one.channels).map((kind) => channels(`kinds.${kind}`)),
+          channelOrder.parse(choice.channels).map((kind) => channels(`kinds.${kind}`)),
           locale,
         ),
       ],

@@ -7,8 +7,8 @@ function replaced<T extends { readonly id: string }>(
   newer: readonly T[],
   ids: ReadonlySet<string>,
 ): T[] {
-  const fresh = new Map(newer.filter(({ id }) => ids.has(id)).map((one) => [one.id, one]))
-  const kept = older.map((one) => fresh.get(one.id) ?? one)
+  const fresh = new Map(newer.filter(({ id }) => ids.has(id)).map((item) => [item.id, item]))
+  const kept = older.map((item) => fresh.get(item.id) ?? item)
   const known = new Set(older.map(({ id }) => id))
   return [...kept, ...[...fresh.values()].filter(({ id }) => !known.has(id))]
 }
@@ -27,8 +27,8 @@ export function limitedPlan(
   const seating = draft.seating.filter(({ meetingId }) => meetingIds.has(meetingId))
   const known = new Set(published.people.map(({ id }) => id))
   const needed = [
-    ...meetings.flatMap((one) => [...one.attend, ...one.chair, ...one.speak, ...one.serve]),
-    ...seating.flatMap((one) => one.seats.map((seat) => seat.participationId)),
+    ...meetings.flatMap((meeting) => [...meeting.attend, ...meeting.chair, ...meeting.speak, ...meeting.serve]),
+    ...seating.flatMap((plan) => plan.seats.map((seat) => seat.participationId)),
   ]
   const people = new Set([...personIds, ...needed.filter((id) => !known.has(id))])
   const groups = new Set(draft.people.flatMap(({ id, groupId }) => (people.has(id) && groupId !== null ? groupId : [])))

@@ -111,10 +111,13 @@ async function tell(
 ): Promise<number> {
   const wording = perLanguage((locale) => wordsFor(locale, "changes"))
   // Thousands are told the same.
-  const said = new Recent<string>(1000)
+  const sentences = new Recent<string>(1000)
   const lineOf = (change: Change, entries: readonly ItineraryEntry[], locale: Locale): string => {
     const key = locale + JSON.stringify(change)
-    return said.get(key) ?? said.set(key, changeWords(change, wording(locale), event.zone, locale, startsOf(entries)))
+    return (
+      sentences.get(key) ??
+      sentences.set(key, changeWords(change, wording(locale), event.zone, locale, startsOf(entries)))
+    )
   }
   const first = about.number === 1
   const draft = {

@@ -75,7 +75,7 @@ async function withdrawOlder(tx: Tx, eventId: string, meetingId: string, approve
   })
   const seatsIn = ({ seating }: PlanSnapshot): string =>
     JSON.stringify(
-      (seating.find((one) => one.meetingId === meetingId)?.seats ?? [])
+      (seating.find((plan) => plan.meetingId === meetingId)?.seats ?? [])
         .map(({ seatId, participationId }) => `${seatId} ${participationId}`)
         .sort(),
     )

@@ -105,7 +105,7 @@ const FIELDS: Readonly<Record<string, (scene: Scene) => string | undefined>> = {
     counted?.sentence ?? `应到${BLANK}人，实到${BLANK}人。\n（按出席情况报告单宣布是否符合法定人数）`,
   下次会议(scene) {
     const { plan, meeting, event } = scene
-    const next = scheduledOf(plan.meetings).find((one) => isPlenary(one) && one.from > (meeting.from ?? Infinity))
+    const next = scheduledOf(plan.meetings).find((other) => isPlenary(other) && other.from > (meeting.from ?? Infinity))
     if (!next) return ""
     const room = roomOfMeeting(scene, next)
     return (
@@ -150,7 +150,7 @@ export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] 
       ...ground,
       sheet,
       at,
-      speakers: enumerated(speakers.map((one) => withPost(one.person) ?? one.name)),
+      speakers: enumerated(speakers.map((speaker) => withPost(speaker.person) ?? speaker.name)),
     }
     const open = new Set<string>()
     const valueFor = (name: string) =>
@@ -166,7 +166,7 @@ export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] 
         if (value === undefined) open.add(name)
         return value ?? `【${name}】`
       })
-    const others = sheet.steps.reduce((sum, one) => sum + (one.item === step.item ? (one.minutes ?? 0) : 0), 0)
+    const others = sheet.steps.reduce((sum, other) => sum + (other.item === step.item ? (other.minutes ?? 0) : 0), 0)
     const acting = speakers.length > 0 || callsOnStaff(step) ? speakers : [{ name: chair?.name ?? "", person: chair }]
     return {
       ...pick(step, ["id", ...STAGE_NOTES]),
@@ -175,7 +175,7 @@ export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] 
       open: [...open],
       minutes: step.minutes ?? (item?.minutes ? Math.max(1, item.minutes - others) : USUAL_MINUTES),
       who: enumerated(acting.map(({ name }) => name)),
-      whoIds: acting.flatMap((one) => one.person?.id ?? []),
+      whoIds: acting.flatMap((speaker) => speaker.person?.id ?? []),
       cues: step.cues.map((cue) => ({ ...cue, name: person(cue.personId)?.name ?? "" })),
     }
   })

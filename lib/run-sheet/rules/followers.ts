@@ -28,7 +28,7 @@ export function followersOf(
 ): Follower[] {
   const roster = indexRoster(plan.participants)
   const presence = presenceOfPlain(plan.said ?? [])
-  const here = new Set(comingTo(meeting, roster, presence, SCOPE_ROLES))
+  const attending = new Set(comingTo(meeting, roster, presence, SCOPE_ROLES))
   const room = roomOfMeeting({ plan }, meeting)
   const ways = waysOf(plan)
   const tree = meetingTree(plan.meetings)
@@ -38,7 +38,7 @@ export function followersOf(
     .flatMap((next) => {
       const there = roomOfMeeting({ plan }, next)
       const sameRoom = room !== undefined && there === room
-      if (!sameRoom && !comingTo(next, roster, presence, SCOPE_ROLES).some((id) => here.has(id))) return []
+      if (!sameRoom && !comingTo(next, roster, presence, SCOPE_ROLES).some((id) => attending.has(id))) return []
       const way = room && there ? ways.minutes(ways.numberOf(room.venueId), ways.numberOf(there.venueId)) : 0
       const turn = sameRoom && !tree.related(meeting.id, next.id) ? room.clearAwayMinutes + room.setUpMinutes : 0
       const people = [

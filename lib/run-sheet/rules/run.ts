@@ -18,7 +18,7 @@ export function runState(marks: readonly RunPress[]) {
   const begun: { id: string; at: number }[] = []
   const breaks: { from: number; to: number }[] = []
   const minutes = new Map<string, number>()
-  let told: RunPress | undefined
+  let announced: RunPress | undefined
   for (const mark of marks.slice(marks.findLastIndex(({ kind }) => kind === "reset") + 1)) {
     const open = breaks.find(({ to }) => to === Infinity)
     if (open && mark.kind !== "adjust" && mark.kind !== "told") open.to = mark.at
@@ -26,13 +26,13 @@ export function runState(marks: readonly RunPress[]) {
     if (mark.kind === "back") begun.pop()
     if (mark.kind === "pause") breaks.push({ from: mark.at, to: Infinity })
     if (mark.kind === "adjust") minutes.set(mark.stepId, mark.minutes)
-    if (mark.kind === "told") told = mark
+    if (mark.kind === "told") announced = mark
   }
   return {
     begun,
     breaks,
     minutes,
-    told,
+    told: announced,
     currentId: begun.at(-1)?.id ?? NOT_BEGUN,
     paused: breaks.at(-1)?.to === Infinity,
   }
@@ -118,7 +118,7 @@ export function runClock<S extends Timed>(
     return { step, planned: planned.get(step.id) ?? 0, from: begins, to: begins + allowed, allowed, used: 0 }
   }
   const past = state.begun.flatMap(({ id, at }, nth) => {
-    const step = steps.find((one) => one.id === id)
+    const step = steps.find((candidate) => candidate.id === id)
     if (!step) return []
     const ended = state.begun[nth + 1]?.at
     const until = ended ?? Math.max(now, at)

@@ -35,13 +35,13 @@ async function tellOfDelay(
   now: Date,
 ): Promise<string[]> {
   const { end } = runClock(sheet, marks, now.getTime())
-  const touched = sheet.followers.filter((one) => slackOf(one, end) < 0)
+  const touched = sheet.followers.filter((follower) => slackOf(follower, end) < 0)
   const to = [...touched.flatMap(({ people }) => people), ...dutyPeople(await shiftsOf(event, tx), toMinutes(now))]
   const words = (locale: Locale) => {
     const t = wordsFor(locale, "live")
     const lines = touched.map(
-      (one) =>
-        `${followerName(one, t)} ${timeOf(fromMinutes(one.at), event.zone)} ${t("short", { count: -slackOf(one, end) })}`,
+      (follower) =>
+        `${followerName(follower, t)} ${timeOf(fromMinutes(follower.at), event.zone)} ${t("short", { count: -slackOf(follower, end) })}`,
     )
     return { title: t("mail", { title: sheet.title, time: timeOf(new Date(end), event.zone) }), body: "", lines }
   }

@@ -37,7 +37,7 @@ export async function findEventSeats(eventId: string, query: string, most: numbe
     where: { OR: asked.map(({ plan, seat }) => ({ planId: plan.id, seatId: seat.id })) },
     select: { planId: true, seatId: true, participation: { select: { person: { select: { name: true } } } } },
   })
-  const nameAt = new Map(sitting.map((one) => [`${one.planId} ${one.seatId}`, one.participation.person.name]))
+  const nameAt = new Map(sitting.map((seat) => [`${seat.planId} ${seat.seatId}`, seat.participation.person.name]))
   return asked.map(({ plan, seat }) => ({
     kind: "seat",
     seatId: seat.id,

@@ -9,7 +9,7 @@ const KINDS = ["leave", "substitute"] as const
 export function happenedIn(query: string): { name: string; what: (typeof KINDS)[number] } | null {
   const text = query.trim()
   for (const what of KINDS) {
-    const word = SAID[what].find((one) => text.toLowerCase().endsWith(one))
+    const word = SAID[what].find((ending) => text.toLowerCase().endsWith(ending))
     const name = word ? text.slice(0, -word.length).trim() : ""
     if (name !== "") return { name, what }
   }

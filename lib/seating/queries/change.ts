@@ -36,9 +36,11 @@ export async function lateChangeFor(
     change,
   )
   const out = outOf(change)
-  const possible = proposals.filter((one) => sharedChange(plan, hall.geometry, one.cards, out) === null)
+  const possible = proposals.filter((proposal) => sharedChange(plan, hall.geometry, proposal.cards, out) === null)
   const known = new Set(plan.away)
-  const empties = possible.some((one) => awayAfter(plan, hall.geometry, one.cards).some((id) => !known.has(id)))
+  const empties = possible.some((proposal) =>
+    awayAfter(plan, hall.geometry, proposal.cards).some((id) => !known.has(id)),
+  )
   const title = plan.hallFrom?.title ?? null
   return {
     change,

@@ -25,16 +25,22 @@ export async function changeOverFor(actor: Actor, eventId: string, meetingId: st
   const access = await eventFor(actor, eventId)
   if (!access) return null
   const all = await seatingSituations(eventId)
-  const own = all.find((one) => one.meeting.id === meetingId) ?? (await seatingSituations(eventId, meetingId))[0]
+  const own =
+    all.find((situation) => situation.meeting.id === meetingId) ?? (await seatingSituations(eventId, meetingId))[0]
   if (!own) return null
   const { meeting, hall } = own
   const room = meeting.roomId === null ? null : await db().room.findUnique({ where: { id: meeting.roomId } })
   const sameRoom = all
-    .filter((one) => one.meeting.roomId === meeting.roomId && one.meeting.from !== null && one.meeting.id !== meetingId)
+    .filter(
+      (situation) =>
+        situation.meeting.roomId === meeting.roomId &&
+        situation.meeting.from !== null &&
+        situation.meeting.id !== meetingId,
+    )
     .sort((a, b) => (a.meeting.from ?? 0) - (b.meeting.from ?? 0))
   const at = meeting.from
-  const earlier = at === null ? undefined : sameRoom.filter((one) => (one.meeting.from ?? 0) < at).at(-1)
-  const later = at === null ? undefined : sameRoom.find((one) => (one.meeting.from ?? 0) >= at)
+  const earlier = at === null ? undefined : sameRoom.filter((situation) => (situation.meeting.from ?? 0) < at).at(-1)
+  const later = at === null ? undefined : sameRoom.find((situation) => (situation.meeting.from ?? 0) >= at)
   return {
     event: access.event,
     title: meeting.title,
@@ -47,7 +53,7 @@ export async function changeOverFor(actor: Actor, eventId: string, meetingId: st
 
 function turn(before: SeatingSituation, after: SeatingSituation): RoomTurn {
   const geometry = after.hall?.geometry
-  const missing = [before, after].find((one) => !one.plan)?.meeting.title ?? ""
+  const missing = [before, after].find((situation) => !situation.plan)?.meeting.title ?? ""
   return {
     before: { title: before.meeting.title, to: before.meeting.to },
     after: { title: after.meeting.title, from: after.meeting.from },

@@ -56,12 +56,12 @@ export async function constraintsFor(
       tables: hall.geometry.tables.map(({ id, label }) => ({ id, label })),
       taken: plan.seats.map(({ seatId, participationId }) => ({ seatId, participationId })),
       seated: plan.seats.length,
-      usual: defaultConstraints(input).filter(({ id }) => plan.constraints.every((one) => one.id !== id)),
+      usual: defaultConstraints(input).filter(({ id }) => plan.constraints.every((constraint) => constraint.id !== id)),
     },
   }
 }
 
-function namedIn(one: Constraint): readonly string[] {
-  if (one.kind === "tellers") return [...one.people, ...one.candidates]
-  return "people" in one ? one.people : "who" in one ? one.who.people : []
+function namedIn(constraint: Constraint): readonly string[] {
+  if (constraint.kind === "tellers") return [...constraint.people, ...constraint.candidates]
+  return "people" in constraint ? constraint.people : "who" in constraint ? constraint.who.people : []
 }

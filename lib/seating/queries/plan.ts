@@ -151,19 +151,19 @@ export async function arrangePreview(
   const result = seatHall(input)
   const gone = new Set(result.voidLocks)
   const kept = keptSeats(plan, input).filter((seat) => !gone.has(seat.participationId))
-  const after: SeatingSeat[] = [...kept, ...result.assignments.map((one) => ({ ...one, locked: false }))]
+  const after: SeatingSeat[] = [...kept, ...result.assignments.map((assignment) => ({ ...assignment, locked: false }))]
   const moves = movesBetween(plan.seats, after)
   const nameOf = new Map(participants.map((person) => [person.id, person.name]))
   return {
     settings,
     moves,
     kept: after.length - moves.filter((move) => move.to !== null).length,
-    unseated: result.unseated.map((one) => ({
-      name: nameOf.get(one.participationId) ?? "",
-      reason: one.reason.code,
+    unseated: result.unseated.map((unseated) => ({
+      name: nameOf.get(unseated.participationId) ?? "",
+      reason: unseated.reason.code,
     })),
     notes: result.notes,
     verdicts: result.verdicts,
-    infeasible: result.verdicts.some((one) => one.hard && !one.holds) ? explainInfeasible(input) : null,
+    infeasible: result.verdicts.some((verdict) => verdict.hard && !verdict.holds) ? explainInfeasible(input) : null,
   }
 }

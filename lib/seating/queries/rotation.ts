@@ -168,7 +168,7 @@ function peopleOf(
   event: EventHead,
 ): RotationPerson[] {
   const known = new Map(fair.people.map((person) => [person.personId, person]))
-  const here = new Set(now.map(({ personId }) => personId))
+  const currentIds = new Set(now.map(({ personId }) => personId))
   const deputies = nameOrder(
     participants.filter(({ category }) => category === "DEPUTY"),
     event.settings,
@@ -176,7 +176,7 @@ function peopleOf(
   return deputies.flatMap((person) => {
     const found = known.get(person.personId)
     if (!found) return []
-    const hereNow = here.has(person.personId)
+    const hereNow = currentIds.has(person.personId)
     const listedName = names.get(person.id) ?? person.name
     return [{ ...found, participationId: person.id, listedName, groupId: person.groupId ?? "", hereNow }]
   })

@@ -42,7 +42,7 @@ export function holdBesideAccessible(
   usable: (seat: Seat) => boolean,
 ): SeatHold[] {
   const companions = new Map(people.map((person) => [person.id, person.companions]))
-  const taken = new Set(given.map((one) => one.seatId))
+  const taken = new Set(given.map((assignment) => assignment.seatId))
   return given.flatMap(({ seatId, participationId }) => {
     const own = seats.find((seat) => seat.id === seatId)
     const beside = seats

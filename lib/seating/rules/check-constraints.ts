@@ -15,7 +15,9 @@ export function checkConstraints(
   asked: Asked = askedOf(plan, constraints),
 ): SeatingFinding[] {
   if (asked.constraints.length === 0) return []
-  const placeOf = new Map(constraints.map((one, index) => [one.id, { number: index + 1, weight: one.weight }]))
+  const placeOf = new Map(
+    constraints.map((constraint, index) => [constraint.id, { number: index + 1, weight: constraint.weight }]),
+  )
   return judgeConstraints(plan, constraints, asked).flatMap((verdict): SeatingFinding[] => {
     const place = placeOf.get(verdict.constraintId)
     const { participationIds, seatIds, kind } = verdict
@@ -47,14 +49,17 @@ export function asRequired(
   constraints: readonly Constraint[],
   { participants }: Pick<PlanToJudge, "participants">,
 ): SeatingFinding[] {
-  const hard = constraints.filter((one) => one.active && one.weight === "hard")
+  const hard = constraints.filter((constraint) => constraint.active && constraint.weight === "hard")
   if (hard.length === 0 || !findings.some(({ code }) => KIND_OF[code])) return [...findings]
   const groupOf = new Map(participants.map(({ id, groupId }) => [id, groupId ?? ""]))
   return findings.map((finding) => {
     const kind = KIND_OF[finding.code]
     const group = groupOf.get(finding.participationIds[0] ?? "") ?? ""
     const asked = hard.some(
-      (one) => one.kind === kind && "groups" in one && (one.groups.length === 0 || one.groups.includes(group)),
+      (constraint) =>
+        constraint.kind === kind &&
+        "groups" in constraint &&
+        (constraint.groups.length === 0 || constraint.groups.includes(group)),
     )
     return asked ? { ...finding, severity: "blocksPublishing" } : finding
   })
@@ -67,8 +72,9 @@ export function asRequired(
 export function excusedFromOrder({ constraints, company, rules }: Asked): ReadonlySet<string> {
   const excused = new Set<string>()
   if (constraints.length === 0) return excused
-  for (const one of constraints) {
-    if (one.kind === "together" || one.kind === "apart") for (const id of one.people) excused.add(id)
+  for (const constraint of constraints) {
+    if (constraint.kind === "together" || constraint.kind === "apart")
+      for (const id of constraint.people) excused.add(id)
   }
   const sizes = new Map<string, number>()
   for (const person of company.people) sizes.set(blockOf(person), (sizes.get(blockOf(person)) ?? 0) + 1)

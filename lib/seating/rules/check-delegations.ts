@@ -26,12 +26,12 @@ export function checkDelegations(
   asked: Asked | null,
 ): SeatingFinding[] {
   const groups = new Map<string, SeatedPerson[]>()
-  for (const one of sitting) {
-    const { person, seat } = one
+  for (const seated of sitting) {
+    const { person, seat } = seated
     if (person.category !== "DEPUTY" || !person.groupId || seat.area === "stage") continue
     const group = groups.get(person.groupId)
-    if (group) group.push(one)
-    else groups.set(person.groupId, [one])
+    if (group) group.push(seated)
+    else groups.set(person.groupId, [seated])
   }
   const rank = plan.nameRank ?? deputyRanks(plan)
   const places = walkedPlaces(plan)
@@ -41,9 +41,9 @@ export function checkDelegations(
     const delegation = group[0]?.person.groupName ?? ""
     const own = group.filter(({ person, seat }) => !(person.wheelchair && seat.accessible))
     const members = new Set(group.map(({ person }) => person.id))
-    const held = plan.holds.filter((hold) => members.has(hold.forParticipationId))
-    const reserves = (plan.reserves ?? []).filter((one) => one.groupId === group[0]?.person.groupId)
-    const heldSeats = [...held, ...reserves].flatMap((kept) => seats[at.get(kept.seatId) ?? -1] ?? [])
+    const holds = plan.holds.filter((hold) => members.has(hold.forParticipationId))
+    const reserves = (plan.reserves ?? []).filter((reserve) => reserve.groupId === group[0]?.person.groupId)
+    const heldSeats = [...holds, ...reserves].flatMap((kept) => seats[at.get(kept.seatId) ?? -1] ?? [])
     const findings: SeatingFinding[] = []
     const block = [...own.map(({ seat }) => seat), ...heldSeats].map((seat) => at.get(seat.id) as number)
     const parts = partsOf(block, around)

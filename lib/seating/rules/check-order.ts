@@ -54,7 +54,7 @@ export type ReadOrder = { wrong: SeatedPerson[]; shift: number; of: number }
 export function readOrder(
   { settings, customs }: Pick<PlanToCheck, "settings" | "customs">,
   own: readonly SeatedPerson[],
-  held: readonly Seat[],
+  heldSeats: readonly Seat[],
   rank: ReadonlyMap<string, number>,
   places: WalkedPlaces,
   excused: ReadonlySet<string>,
@@ -63,8 +63,8 @@ export function readOrder(
     if (excused.has(person.id) || person.nearExit || person.wheelchair) return false
     return !(settings.headsInFront && (isHead(person) || isDeputyHead(person)))
   })
-  const bySeat = new Map(ordinary.map((one) => [one.seat.id, one]))
-  const block = blockOf([...own.map(({ seat }) => seat), ...held], places)
+  const bySeat = new Map(ordinary.map((seated) => [seated.seat.id, seated]))
+  const block = blockOf([...own.map(({ seat }) => seat), ...heldSeats], places)
   const turn = settings.rotateMembers ? turnOf(customs) : null
   let best: ReadOrder | null = null
   for (const walk of walks(block, settings.insideOrder)) {

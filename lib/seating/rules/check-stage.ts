@@ -19,18 +19,18 @@ export function checkStage(plan: PlanToCheck, sitting: readonly SeatedPerson[]):
   const precedence = new Map([...front, ...behind].map(({ person }, index) => [person.id, index]))
   const place = ({ person }: SeatedPerson): number => precedence.get(person.id) ?? -1
   const rows = new Map<number, SeatedPerson[]>()
-  for (const one of sitting) {
-    if (one.seat.area !== "stage") continue
-    const row = rows.get(one.seat.rowIndex)
-    if (row) row.push(one)
-    else rows.set(one.seat.rowIndex, [one])
+  for (const seated of sitting) {
+    if (seated.seat.area !== "stage") continue
+    const row = rows.get(seated.seat.rowIndex)
+    if (row) row.push(seated)
+    else rows.set(seated.seat.rowIndex, [seated])
   }
   return [...rows.values()].flatMap((row): SeatingFinding[] => {
-    if (row.some((one) => place(one) < 0)) return []
+    if (row.some((seated) => place(seated) < 0)) return []
     const actual = [...row].sort((a, b) => a.seat.x - b.seat.x)
     const byRank = [...row].sort((a, b) => place(a) - place(b))
     const order = rostrumOrder(row.length, plan.customs)
-    const wrong = actual.filter((one, index) => byRank[(order[index] ?? 0) - 1] !== one)
+    const wrong = actual.filter((seated, index) => byRank[(order[index] ?? 0) - 1] !== seated)
     return rostrumFinding(
       wrong.sort((a, b) => place(a) - place(b)),
       "yes",

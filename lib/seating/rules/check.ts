@@ -100,7 +100,7 @@ function atTables(plan: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingF
 
 /** Check 44: empty seats between people in the first row, on the stage and in front of it. */
 function emptyFront(plan: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingFinding[] {
-  const held = new Set([...plan.holds, ...(plan.reserves ?? [])].map((hold) => hold.seatId))
+  const heldSeats = new Set([...plan.holds, ...(plan.reserves ?? [])].map((hold) => hold.seatId))
   return ["stage", "0"].flatMap((area): SeatingFinding[] => {
     const front = sitting.filter(({ seat }) => seat.area === area && seat.rowIndex === 0)
     const xs = front.map(({ seat }) => seat.x)
@@ -112,7 +112,7 @@ function emptyFront(plan: PlanToCheck, sitting: readonly SeatedPerson[]): Seatin
         !seat.blocked &&
         !seat.accessible &&
         !taken.has(seat.id) &&
-        !held.has(seat.id) &&
+        !heldSeats.has(seat.id) &&
         seat.x > Math.min(...xs) &&
         seat.x < Math.max(...xs),
     )

@@ -58,7 +58,7 @@ export function seatDelegation(
   const placed = new Set([...heads, ...deputies])
   const rest = named.filter((person) => !placed.has(person))
   const nearestExit = exitFinder(free, exits)
-  for (const person of rest.filter((one) => one.nearExit || one.wheelchair)) {
+  for (const person of rest.filter((member) => member.nearExit || member.wheelchair)) {
     const exit = nearestExit()
     give(person, exit?.place, { code: "near_exit", door: exit?.door ?? "" })
   }

@@ -63,7 +63,7 @@ export function delegationBlocks(
 ): Blocks | null {
   const rows = Math.max(0, to - from)
   const part = gridOfRows(grid, from, to)
-  const asks = delegations.map((one) => ({ key: one.key, seats: delegationSeats(one) }))
+  const asks = delegations.map((delegation) => ({ key: delegation.key, seats: delegationSeats(delegation) }))
   if (layout !== "strips") {
     const bands = bandStrips(part, asks, layout)
     return bands && { seats: bands.seats, rows: bands.depth }
@@ -77,8 +77,8 @@ export function delegationBlocks(
 export function fittingDelegations(delegations: readonly Delegation[], seats: number): [Delegation[], Delegation[]] {
   let free = seats
   let count = 0
-  for (const one of delegations) {
-    free -= delegationSeats(one)
+  for (const delegation of delegations) {
+    free -= delegationSeats(delegation)
     if (free < 0) break
     count++
   }
@@ -90,7 +90,7 @@ export function fittingDelegations(delegations: readonly Delegation[], seats: nu
     if (left < 0) break
   }
   if (members === 0) return [[], [...delegations]]
-  const here = { ...first, members: first.members.slice(0, members), reserve: 0 }
+  const fitting = { ...first, members: first.members.slice(0, members), reserve: 0 }
   const there = { ...first, members: first.members.slice(members) }
-  return [[here], [there, ...delegations.slice(1)]]
+  return [[fitting], [there, ...delegations.slice(1)]]
 }

@@ -18,10 +18,10 @@ export function openHolds<Kept extends { seatId: string }>(
 export function holdBeside(person: Participant, place: GridSeat, free: Set<GridSeat>, holds: SeatHold[]): void {
   for (let n = 0; n < person.companions; n++) {
     let best: { one: GridSeat; way: number } | null = null
-    for (const one of free) {
-      const rows = Math.abs(one.row - place.row)
-      const way = Math.abs(one.seat.x - place.seat.x) + rows * OTHER_ROW
-      if (!best || way < best.way - 0.01) best = { one, way }
+    for (const candidate of free) {
+      const rows = Math.abs(candidate.row - place.row)
+      const way = Math.abs(candidate.seat.x - place.seat.x) + rows * OTHER_ROW
+      if (!best || way < best.way - 0.01) best = { one: candidate, way }
     }
     if (!best) return
     free.delete(best.one)

@@ -21,11 +21,11 @@ export function joinBlocks(places: readonly ZonePlace[], usable: readonly GridSe
   }
   const torn = blocks.seats.flatMap((seats, at) => (partsOf(seats, index.around).length > 1 ? [at] : []))
   if (torn.length === 0) return [...places]
-  const gridSeat = new Map(usable.map((one) => [one.number, one]))
-  const lastRow = Math.max(...places.flatMap((one) => (one.delegation ? one.seats.map(({ row }) => row) : [])))
-  for (const one of usable) if (one.row <= lastRow) blocks.owner[one.number] = FREE
+  const gridSeat = new Map(usable.map((seat) => [seat.number, seat]))
+  const lastRow = Math.max(...places.flatMap((block) => (block.delegation ? block.seats.map(({ row }) => row) : [])))
+  for (const seat of usable) if (seat.row <= lastRow) blocks.owner[seat.number] = FREE
   for (const [at, place] of places.entries()) {
-    for (const one of place.seats) blocks.owner[one.number] = place.delegation ? at : NOBODYS
+    for (const seat of place.seats) blocks.owner[seat.number] = place.delegation ? at : NOBODYS
   }
   for (const at of torn) while (bridge(blocks, at));
   return places.map((place, at) =>
@@ -97,12 +97,12 @@ function exchange({ owner, seats, index }: Blocks, at: number, lender: number, w
       .filter((seat) => !given.includes(seat) && (!back || around[seat]?.some((next) => lenders.has(next))))
       .sort((a, b) => rowOf(index, b) - rowOf(index, a) || a - b)
     const chosen = likely.find((seat) => {
-      const rest = own.filter((one) => one !== seat)
+      const rest = own.filter((other) => other !== seat)
       return firstRow(index, rest) === first && partsOf(rest, around).length <= most.own
     })
     if (chosen === undefined) return false
     given.push(chosen)
-    own = own.filter((one) => one !== chosen)
+    own = own.filter((other) => other !== chosen)
     if (back) theirs = [...theirs, chosen]
     return true
   }

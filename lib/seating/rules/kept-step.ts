@@ -9,7 +9,7 @@ export function keptStep(step: PlanStep, seats: readonly SeatingSeat[], settings
     const changing = seats.filter((seat) => ids.has(seat.participationId) && seat.locked !== step.locked)
     return { kind: "lock", people: changing.map((seat) => seat.participationId), locked: step.locked }
   }
-  const reasons = new Map(seats.map((one) => [one.participationId, one.reason]))
+  const reasons = new Map(seats.map((seat) => [seat.participationId, seat.reason]))
   return {
     kind: "move",
     moves: step.moves.map(({ participationId, from, to, reason }) => [

@@ -72,8 +72,11 @@ function noteRows({ seats, at }: HallIndex, laid: HallLayout, used: Map<string, 
 }
 
 function ordered({ input, people, regions, usable }: RegionsAsk): { region: Region; people: Participant[] }[] {
-  const all = regions.map((region) => ({ region, people: people.filter((one) => region.units.has(blockOf(one))) }))
-  const present = all.filter((one) => one.people.length > 0)
+  const all = regions.map((region) => ({
+    region,
+    people: people.filter((person) => region.units.has(blockOf(person))),
+  }))
+  const present = all.filter((part) => part.people.length > 0)
   const size = ({ allowed }: Region): number =>
     input.geometry.seats.reduce((sum, seat, index) => sum + (usable(seat) && allowed?.[index] !== 0 ? 1 : 0), 0)
   const slack = new Map(present.map(({ region, people: own }) => [region, size(region) - own.length]))

@@ -82,7 +82,7 @@ function zoneAsks({ people, settings, customs, reserve }: LayoutAsk): ZoneAsk[] 
     const own = people.filter((person) => person.category === category)
     if (category !== "DEPUTY") return { category, people: own, delegations: [] }
     const blocks = delegationsOf(own, settings, customs)
-    const delegations = blocks.map((one) => ({ ...one, reserve: reserve.get(one.key) ?? 0 }))
+    const delegations = blocks.map((block) => ({ ...block, reserve: reserve.get(block.key) ?? 0 }))
     return { category, people: [], delegations }
   })
   return inOrder(

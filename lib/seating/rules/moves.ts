@@ -20,21 +20,23 @@ export type DecidedMoves = { leave: string[]; sit: SeatingSeat[] }
  * usable, and be free after all have left their seats (`seat_taken`, with the person who sits there).
  */
 export function decideMoves(state: MovesState, moves: readonly SeatMove[]): Outcome<DecidedMoves, MoveRefusal> {
-  const current = new Map(state.seats.map((one) => [one.participationId, one]))
+  const current = new Map(state.seats.map((seat) => [seat.participationId, seat]))
   const moving = new Set(moves.map((move) => move.participationId))
-  const taken = new Map(state.seats.filter((one) => !moving.has(one.participationId)).map((one) => [one.seatId, one]))
+  const taken = new Map(
+    state.seats.filter((seat) => !moving.has(seat.participationId)).map((seat) => [seat.seatId, seat]),
+  )
   const decided: DecidedMoves = { leave: [], sit: [] }
   const seen = new Set<string>()
   for (const { participationId, from, to, reason } of moves) {
     const name = state.nameOf.get(participationId)
     if (name === undefined) return refuse({ code: "no_such_person" })
-    const here = current.get(participationId)
-    if (seen.has(participationId) || (here?.seatId ?? null) !== from) {
+    const place = current.get(participationId)
+    if (seen.has(participationId) || (place?.seatId ?? null) !== from) {
       return refuse({ code: "seated_elsewhere_meanwhile", name })
     }
     seen.add(participationId)
-    if (here?.locked) return refuse({ code: "person_locked", name })
-    if (here) decided.leave.push(participationId)
+    if (place?.locked) return refuse({ code: "person_locked", name })
+    if (place) decided.leave.push(participationId)
     if (to === null) continue
     if (!state.attendIds.has(participationId)) return refuse({ code: "not_at_this_meeting", name })
     const seat = state.seatOf.get(to)
@@ -54,8 +56,8 @@ export function decideMoves(state: MovesState, moves: readonly SeatMove[]): Outc
 
 /** The moves that turn one plan into another. Locked people are left out. */
 export function movesBetween(before: readonly SeatingSeat[], after: readonly SeatingSeat[]): SeatMove[] {
-  const was = new Map(before.map((one) => [one.participationId, one]))
-  const is = new Map(after.map((one) => [one.participationId, one]))
+  const was = new Map(before.map((seat) => [seat.participationId, seat]))
+  const is = new Map(after.map((seat) => [seat.participationId, seat]))
   const moves: SeatMove[] = []
   for (const participationId of new Set([...was.keys(), ...is.keys()])) {
     const from = was.get(participationId)
@@ -70,7 +72,7 @@ export function movesBetween(before: readonly SeatingSeat[], after: readonly Sea
 export function afterMoves(seats: readonly SeatingSeat[], moves: readonly SeatMove[]): SeatingSeat[] {
   const moving = new Set(moves.map((move) => move.participationId))
   return [
-    ...seats.filter((one) => !moving.has(one.participationId)),
+    ...seats.filter((seat) => !moving.has(seat.participationId)),
     ...moves.flatMap(({ participationId, to, reason }) =>
       to === null ? [] : [{ participationId, seatId: to, locked: false, reason }],
     ),

@@ -35,13 +35,15 @@ export function obeyConstraints(ask: ObeyAsk): Obeyed {
   if (constraints.length === 0) return { assignments: ask.assignments, holds, reserves, verdicts: [] }
   const placed = placedOf({ ...input, seats: [...ask.assignments, ...locks], holds, reserves }, ask.company)
   const fixed = new Set([
-    ...locks.map((one) => one.participationId),
-    ...ask.assignments.filter((one) => one.seatId.startsWith("stage/")).map((one) => one.participationId),
-    ...holds.map((one) => one.forParticipationId),
+    ...locks.map((lock) => lock.participationId),
+    ...ask.assignments
+      .filter((assignment) => assignment.seatId.startsWith("stage/"))
+      .map((assignment) => assignment.participationId),
+    ...holds.map((hold) => hold.forParticipationId),
   ])
   const given = zoned(ask.assignments, rules, placed.index.at)
   let done = improve({ placed, constraints, rules, given: ask.assignments, fixed })
-  const tried = done.verdicts.some((one) => one.hard && !one.holds) ? bySearch(ask) : null
+  const tried = done.verdicts.some((verdict) => verdict.hard && !verdict.holds) ? bySearch(ask) : null
   if (tried) {
     for (const { participationId, seatId } of tried.seats) seatAt(placed, participationId, seatId)
     done = improve({ placed, constraints, rules, given: [], fixed })
@@ -56,7 +58,7 @@ export function obeyConstraints(ask: ObeyAsk): Obeyed {
  */
 function bySearch({ input, holds, assignments, locks }: ObeyAsk): { seats: SeatTaken[] } | null {
   const ground = groundOf(input)
-  const seated = new Set([...assignments, ...locks].map((one) => one.participationId))
+  const seated = new Set([...assignments, ...locks].map((assignment) => assignment.participationId))
   if (!isSmall(ground) || holds.length > 0 || seated.size < ground.people.length) return null
   const found = searchAll(ground, chosenOf(ground, ground.elements), ground.people, { steps: STEPS })
   return found.answer === "possible" ? found : null
@@ -75,9 +77,9 @@ function seatAt(placed: Placed, id: string, seatId: string): void {
 function zoned(given: readonly SeatGiven[], rules: readonly SeatRule[], at: ReadonlyMap<string, number>): SeatGiven[] {
   const zones = rules.filter(({ constraint }) => constraint.kind === "zone")
   if (zones.length === 0) return [...given]
-  return given.map((one) => {
-    const seat = at.get(one.seatId) ?? -1
-    const zone = zones.find((rule) => rule.people.has(one.participationId) && rule.allowed[seat] === 1)
-    return zone ? { ...one, reason: zonedReason(one.reason, zone.constraint) } : one
+  return given.map((assignment) => {
+    const seat = at.get(assignment.seatId) ?? -1
+    const zone = zones.find((rule) => rule.people.has(assignment.participationId) && rule.allowed[seat] === 1)
+    return zone ? { ...assignment, reason: zonedReason(assignment.reason, zone.constraint) } : assignment
   })
 }

@@ -21,8 +21,8 @@ export const placeIndex = (
 ): PlaceIndex => ({
   seatOf,
   rows,
-  taken: new Map(seats.map((one) => [one.seatId, one])),
-  placeOf: new Map(seats.map((one) => [one.participationId, one])),
+  taken: new Map(seats.map((seat) => [seat.seatId, seat])),
+  placeOf: new Map(seats.map((seat) => [seat.participationId, seat])),
 })
 
 const rowKey = (area: string, row: number): string => `${area}/${row}`

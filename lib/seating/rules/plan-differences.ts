@@ -19,8 +19,8 @@ export function comparePlans(
   after: readonly SeatTaken[],
   order: readonly string[],
 ): PlanComparison {
-  const was = new Map(before.map((one) => [one.participationId, one.seatId]))
-  const is = new Map(after.map((one) => [one.participationId, one.seatId]))
+  const was = new Map(before.map((seat) => [seat.participationId, seat.seatId]))
+  const is = new Map(after.map((seat) => [seat.participationId, seat.seatId]))
   const place = new Map(order.map((seatId, index) => [seatId, index]))
   const comparison: PlanComparison = { moved: [], came: [], left: [], same: 0 }
   for (const participationId of new Set([...is.keys(), ...was.keys()])) {

@@ -23,22 +23,22 @@ export function rostrumWindows(seats: readonly Seat[], count: number, axis: numb
   for (let start = 0; start + count <= seats.length; start++) {
     const left = seats[start]
     const right = seats[start + count - 1]
-    const one = seats[start + first]
-    if (!left || !right || !one) continue
+    const firstSeat = seats[start + first]
+    if (!left || !right || !firstSeat) continue
     const balance = Math.abs((left.x + right.x) / 2 - axis)
-    const centre = Math.abs(one.x - axis)
-    const wrongSide = mirrored ? axis - one.x : one.x - axis
+    const centre = Math.abs(firstSeat.x - axis)
+    const wrongSide = mirrored ? axis - firstSeat.x : firstSeat.x - axis
     places.push({
       start,
       cost: [...(firstOnAxis ? [centre, balance] : [balance, centre]), wrongSide],
     })
   }
   const best = places.reduce<(typeof places)[number] | null>(
-    (chosen, one) => (!chosen || cheaper(one.cost, chosen.cost) ? one : chosen),
+    (chosen, place) => (!chosen || cheaper(place.cost, chosen.cost) ? place : chosen),
     null,
   )
   if (!best) return []
-  const alike = places.filter((one) => one !== best && Math.abs((one.cost[0] ?? 0) - (best.cost[0] ?? 0)) <= SAME)
+  const alike = places.filter((place) => place !== best && Math.abs((place.cost[0] ?? 0) - (best.cost[0] ?? 0)) <= SAME)
   return [best, ...alike].map(({ start }) => {
     const ranked: Seat[] = []
     for (const [index, rank] of order.entries()) {

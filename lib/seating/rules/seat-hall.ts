@@ -33,7 +33,7 @@ const NOBODY_ON_STAGE: StageResult = { given: [], left: [], notes: [] }
  */
 export function seatHall(input: SeatHallInput): SeatHallResult {
   const { geometry, settings, customs } = input
-  const constraints = (input.constraints ?? []).filter((one) => one.active)
+  const constraints = (input.constraints ?? []).filter((constraint) => constraint.active)
   const company = companyOf(input)
   const attending = input.participants.filter((person) => company.personOf.has(person.id))
   const rank = strokeRanks(attending, customs)
@@ -46,10 +46,10 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
   const tables = tableRoom(geometry, isFree)
   const banquet = isRoundHall(geometry)
   const stage = tables || banquet ? NOBODY_ON_STAGE : seatStage(geometry, people, customs, lockedSeat)
-  const ranked = stage.given.filter((one) => !lockedSeat.has(one.participationId))
+  const ranked = stage.given.filter((assignment) => !lockedSeat.has(assignment.participationId))
   const called = calledToStage(attending, rules, geometry, [...stage.given, ...locks])
   const onStage = [...ranked, ...called]
-  const seated = new Set([...onStage.map((one) => one.participationId), ...lockedSeat.keys()])
+  const seated = new Set([...onStage.map((assignment) => assignment.participationId), ...lockedSeat.keys()])
   const zoned = new Set(settings.zones)
   const waiting = attending.filter((person) => !seated.has(person.id))
   const inHall = waiting.filter((person) => zoned.has(person.category))
@@ -89,10 +89,10 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
 }
 
 function withoutEscort(people: readonly Participant[], holds: readonly SeatHold[]): SeatingNote[] {
-  const held = new Map<string, number>()
-  for (const { forParticipationId: id } of holds) held.set(id, (held.get(id) ?? 0) + 1)
+  const holdCounts = new Map<string, number>()
+  for (const { forParticipationId: id } of holds) holdCounts.set(id, (holdCounts.get(id) ?? 0) + 1)
   return people
-    .filter((person) => (held.get(person.id) ?? 0) < person.companions)
+    .filter((person) => (holdCounts.get(person.id) ?? 0) < person.companions)
     .map((person) => ({ code: "companion_without_seat", name: person.name }))
 }
 

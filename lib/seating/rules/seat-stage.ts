@@ -66,14 +66,14 @@ function splitIntoRows(rows: readonly Seat[][], people: StagePeople, lockedSeat:
   let behind = people.behind.filter(({ person }) => !lockedSeat.has(person.id))
   if (people.front.length === 0) [front, behind] = [behind, []]
   const result = rows.map((row, index) => {
-    const here = pinned(row)
-    const room = row.filter((seat) => !foreign.has(seat.id)).length - here.length
+    const pinnedPeople = pinned(row)
+    const room = row.filter((seat) => !foreign.has(seat.id)).length - pinnedPeople.length
     const queue = index === 0 ? front : [...front, ...behind]
     const taken = new Set(queue.slice(0, Math.max(0, room)))
-    front = front.filter((one) => !taken.has(one))
-    behind = behind.filter((one) => !taken.has(one))
-    for (const one of here) taken.add(one)
-    return order.filter((one) => taken.has(one))
+    front = front.filter((person) => !taken.has(person))
+    behind = behind.filter((person) => !taken.has(person))
+    for (const person of pinnedPeople) taken.add(person)
+    return order.filter((person) => taken.has(person))
   })
   return { rows: result, left: [...front, ...behind] }
 }

@@ -27,8 +27,8 @@ export function seatZones(ask: ZonesAsk): HallLayout {
   const { input, people, isFree } = ask
   const regions = unitRegions(people, ask.rules)
   const usable = (seat: Seat): boolean => isFree(seat) && !seat.accessible
-  const held = new Set<string>()
-  const open = (seat: Seat): boolean => usable(seat) && !held.has(seat.id)
+  const heldSeats = new Set<string>()
+  const open = (seat: Seat): boolean => usable(seat) && !heldSeats.has(seat.id)
   const layout = (some: readonly Participant[]): HallLayout =>
     withReserve(ask.reserve, (reserve) => layoutRegions({ ...ask, people: some, usable: open, regions, reserve }))
   const wheelchairs = people.filter((person) => person.wheelchair)
@@ -43,9 +43,9 @@ export function seatZones(ask: ZonesAsk): HallLayout {
     if (seat) wished.set(participationId, seat)
   }
   const given: SeatGiven[] = giveAccessible(wheelchairs, accessible, wished)
-  const helped = new Set(given.map((one) => one.participationId))
+  const helped = new Set(given.map((assignment) => assignment.participationId))
   const holds = holdBesideAccessible(given, wheelchairs, seats, usable)
-  for (const hold of holds) held.add(hold.seatId)
+  for (const hold of holds) heldSeats.add(hold.seatId)
   const second = layout(people.filter((person) => !helped.has(person.id)))
   const notes = wheelchairs
     .filter((person) => !helped.has(person.id))

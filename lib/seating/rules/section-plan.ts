@@ -78,7 +78,7 @@ function rowsBefore(grid: Grid, following: readonly ZoneAsk[], gap: number): num
 }
 
 const askedSeats = (ask: ZoneAsk): number =>
-  seatsNeeded(ask.people) + ask.delegations.reduce((sum, one) => sum + delegationSeats(one), 0)
+  seatsNeeded(ask.people) + ask.delegations.reduce((sum, delegation) => sum + delegationSeats(delegation), 0)
 
 function placeDelegations(
   grid: Grid,
@@ -95,11 +95,12 @@ function placeDelegations(
     return whole ? push(plan, ask, ask.delegations, whole.seats, whole.rows) : 0
   }
   const seats = grid.rows.slice(from, to).reduce((sum, row) => sum + row.length, 0)
-  const [here, there] = fittingDelegations(ask.delegations, seats)
+  const [fitting, there] = fittingDelegations(ask.delegations, seats)
   const part =
-    delegationBlocks(grid, from, to, here, false, settings) ?? delegationBlocks(grid, from, to, here, true, settings)
+    delegationBlocks(grid, from, to, fitting, false, settings) ??
+    delegationBlocks(grid, from, to, fitting, true, settings)
   plan.left.push({ ...ask, delegations: part ? there : ask.delegations })
-  return part ? push(plan, ask, here, part.seats, part.rows) : 0
+  return part ? push(plan, ask, fitting, part.seats, part.rows) : 0
 }
 
 function push(
@@ -118,17 +119,17 @@ function push(
 function placePeople(grid: Grid, from: number, to: number, ask: ZoneAsk, axis: number, plan: SectionPlan): number {
   const rows = grid.rows.slice(from, Math.max(from, to))
   const seats = zoneSeats(rows, askedSeats(ask), axis)
-  const here: Participant[] = []
+  const fitting: Participant[] = []
   let free = seats.length
   for (const person of ask.people) {
     free -= 1 + person.companions
     if (free < 0) break
-    here.push(person)
+    fitting.push(person)
   }
-  const there = ask.people.slice(here.length)
+  const there = ask.people.slice(fitting.length)
   if (there.length > 0) plan.left.push({ ...ask, people: there })
-  if (here.length === 0) return 0
-  plan.places.push({ category: ask.category, delegation: null, people: here, seats })
+  if (fitting.length === 0) return 0
+  plan.places.push({ category: ask.category, delegation: null, people: fitting, seats })
   const furthest = seats.reduce((most, place) => Math.max(most, place.row), from)
   return furthest - from + 1
 }

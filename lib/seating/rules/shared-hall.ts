@@ -26,20 +26,20 @@ export function sharedSeats(
   { seats, attendIds, geometry, away: stayAway = [] }: Follower,
 ): SeatingSeat[] {
   const seatOf = new Map(geometry.seats.map((seat) => [seat.id, seat]))
-  const onStage = seats.filter((one) => seatOf.get(one.seatId)?.area === "stage")
-  const away = new Set([...onStage.map((one) => one.participationId), ...stayAway])
+  const onStage = seats.filter((seat) => seatOf.get(seat.seatId)?.area === "stage")
+  const away = new Set([...onStage.map((seat) => seat.participationId), ...stayAway])
   const attending = new Set(attendIds)
-  const mine = new Map(seats.map((one) => [one.participationId, one]))
-  const followed = from.seats.flatMap((one): SeatingSeat[] => {
-    if (!attending.has(one.participationId) || away.has(one.participationId)) return []
-    if (seatOf.get(one.seatId)?.blocked !== false) return []
-    const known = mine.get(one.participationId)
-    return [known?.seatId === one.seatId ? known : { ...one, locked: false }]
+  const ownSeats = new Map(seats.map((seat) => [seat.participationId, seat]))
+  const followed = from.seats.flatMap((seat): SeatingSeat[] => {
+    if (!attending.has(seat.participationId) || away.has(seat.participationId)) return []
+    if (seatOf.get(seat.seatId)?.blocked !== false) return []
+    const known = ownSeats.get(seat.participationId)
+    return [known?.seatId === seat.seatId ? known : { ...seat, locked: false }]
   })
-  const theirs = new Set(from.seats.map((one) => one.participationId))
-  const taken = new Set(followed.map((one) => one.seatId))
-  const own = seats.filter((one) => !(theirs.has(one.participationId) || away.has(one.participationId)))
-  return [...onStage, ...followed, ...own.filter((one) => !taken.has(one.seatId))]
+  const theirs = new Set(from.seats.map((seat) => seat.participationId))
+  const taken = new Set(followed.map((seat) => seat.seatId))
+  const own = seats.filter((seat) => !(theirs.has(seat.participationId) || away.has(seat.participationId)))
+  return [...onStage, ...followed, ...own.filter((seat) => !taken.has(seat.seatId))]
 }
 
 /**
@@ -55,7 +55,7 @@ export function sharedMoves(
   const { hallFrom } = plan
   if (!hallFrom) return null
   const hall = new Set(geometry.seats.filter((seat) => seat.area !== "stage").map((seat) => seat.id))
-  const seatThere = new Map(hallFrom.seats.map((one) => [one.participationId, one.seatId]))
+  const seatThere = new Map(hallFrom.seats.map((seat) => [seat.participationId, seat.seatId]))
   const away = new Set(awayAfter(plan, geometry, moves))
   const taken = new Set([...seatThere].flatMap(([id, seatId]) => (away.has(id) ? [] : [seatId])))
   const refused = moves.some(({ participationId, to }) => {
@@ -94,7 +94,7 @@ export function awayAfter(
 ): string[] {
   if (!hallFrom) return []
   const stage = new Set(geometry.seats.filter((seat) => seat.area === "stage").map((seat) => seat.id))
-  const there = new Set(hallFrom.seats.map((one) => one.participationId))
+  const there = new Set(hallFrom.seats.map((seat) => seat.participationId))
   const after = new Set(away)
   for (const { participationId, from, to } of moves) {
     if (to !== null) after.delete(participationId)
@@ -104,10 +104,10 @@ export function awayAfter(
 }
 
 /** Of the people marked as away, those who have a seat in the other hall and none here. */
-export function awayNow(said: readonly string[], from: HallFrom | null, seats: readonly SeatingSeat[]): string[] {
-  const there = new Set(from?.seats.map((one) => one.participationId))
-  const here = new Set(seats.map((one) => one.participationId))
-  return said.filter((id) => there.has(id) && !here.has(id))
+export function awayNow(awayIds: readonly string[], from: HallFrom | null, seats: readonly SeatingSeat[]): string[] {
+  const there = new Set(from?.seats.map((seat) => seat.participationId))
+  const seated = new Set(seats.map((seat) => seat.participationId))
+  return awayIds.filter((id) => there.has(id) && !seated.has(id))
 }
 
 /**
@@ -122,9 +122,9 @@ export function keptSeats(
   if (!plan?.hallFrom) return locked
   const { front, behind } = stagePeople(input, new Map())
   const ofStage = new Set([...front, ...behind].map(({ person }) => person.id))
-  const seats = plan.hallFrom.seats.filter((one) => !ofStage.has(one.participationId))
+  const seats = plan.hallFrom.seats.filter((seat) => !ofStage.has(seat.participationId))
   const { attendIds, geometry } = input
   const { away } = plan
   const followed = sharedSeats({ ...plan.hallFrom, seats }, { seats: locked, attendIds, geometry, away })
-  return [...new Map([...followed, ...locked].map((one) => [one.participationId, one])).values()]
+  return [...new Map([...followed, ...locked].map((seat) => [seat.participationId, seat])).values()]
 }

@@ -73,7 +73,7 @@ type SeatsByPlan = ReadonlyMap<string, SeatingSeat[]>
 function hallFromOf({ hallFrom }: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): HallFrom | null {
   if (!hallFrom) return null
   const stage = new Set(geometry.seats.filter((seat) => seat.area === "stage").map((seat) => seat.id))
-  const seats = (taken.get(hallFrom.id) ?? []).filter((one) => !stage.has(one.seatId))
+  const seats = (taken.get(hallFrom.id) ?? []).filter((seat) => !stage.has(seat.seatId))
   return { planId: hallFrom.id, title: hallFrom.meeting.title, seats }
 }
 

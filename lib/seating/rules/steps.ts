@@ -35,5 +35,5 @@ export const withSteps = (
 /** The seats that changed: somebody left, joined or moved. */
 export function changedSeats(before: readonly SeatingSeat[], after: readonly SeatingSeat[]): string[] {
   const { moved, came, left } = comparePlans(before, after, [])
-  return [...moved, ...came, ...left].flatMap((one) => [one.before, one.after]).filter((seatId) => seatId !== null)
+  return [...moved, ...came, ...left].flatMap((move) => [move.before, move.after]).filter((seatId) => seatId !== null)
 }

@@ -98,10 +98,10 @@ function fillFromFront(grid: Grid, { from, to }: Range, wanted: number, depth: n
 
 /** The `count` adjacent seats of a row with the most seats directly behind the row in front; of equals the leftmost. */
 function supported(line: readonly GridSeat[], above: readonly GridSeat[], count: number): GridSeat[] {
-  const held = line.map((one) => above.some((other) => Math.abs(other.seat.x - one.seat.x) < OVERLAP))
+  const backed = line.map((place) => above.some((other) => Math.abs(other.seat.x - place.seat.x) < OVERLAP))
   let best = { start: 0, held: -1 }
   for (let start = 0; start + count <= line.length; start++) {
-    const sum = held.slice(start, start + count).filter(Boolean).length
+    const sum = backed.slice(start, start + count).filter(Boolean).length
     if (sum > best.held) best = { start, held: sum }
   }
   return line.slice(best.start, best.start + count)

@@ -104,7 +104,7 @@ export const constraints = z
 
 /** Reads the stored constraints of a plan. Invalid ones are left out. */
 export const storedConstraints = (stored: unknown): Constraint[] =>
-  (Array.isArray(stored) ? stored : []).flatMap((one) => constraint.safeParse(one).data ?? [])
+  (Array.isArray(stored) ? stored : []).flatMap((written) => constraint.safeParse(written).data ?? [])
 
 /** The result of a constraint in a plan: who violates it, and by how much. Texts are messages `constraints.*`. */
 export type ConstraintVerdict = {

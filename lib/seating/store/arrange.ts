@@ -28,7 +28,7 @@ export async function arrangeSeats(tx: Tx, actor: Actor, ask: ArrangeAsk): Promi
   const { situation, hall, plan, event } = opened.value
   const input = engineInput(situation, hall.geometry, event.settings, ask.settings)
   const result = seatHall(input)
-  const placed: SeatingSeat[] = result.assignments.map((one) => ({ ...one, locked: false }))
+  const placed: SeatingSeat[] = result.assignments.map((assignment) => ({ ...assignment, locked: false }))
   const gone = new Set(result.voidLocks)
   const kept = keptSeats(plan, input).filter((seat) => !gone.has(seat.participationId))
   await tx.seatAssignment.deleteMany({

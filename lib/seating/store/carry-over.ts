@@ -39,23 +39,23 @@ export async function follow(
   const { plan, hall } = situation ?? {}
   if (!situation || !plan?.hallFrom || !hall) return { changed: 0, unseated: 0 }
   const gone = new Set(left.map((move) => `${move.participationId}@${move.from}`))
-  const seats = plan.seats.filter((one) => !gone.has(`${one.participationId}@${one.seatId}`))
+  const seats = plan.seats.filter((seat) => !gone.has(`${seat.participationId}@${seat.seatId}`))
   const after = sharedSeats(plan.hallFrom, {
     seats,
     attendIds: situation.attendIds,
     geometry: hall.geometry,
     away: plan.away,
   })
-  const was = new Map(plan.seats.map((one) => [one.participationId, one.seatId]))
-  const is = new Map(after.map((one) => [one.participationId, one.seatId]))
-  const leave = plan.seats.filter((one) => is.get(one.participationId) !== one.seatId)
-  const sit = after.filter((one) => was.get(one.participationId) !== one.seatId)
+  const was = new Map(plan.seats.map((seat) => [seat.participationId, seat.seatId]))
+  const is = new Map(after.map((seat) => [seat.participationId, seat.seatId]))
+  const leave = plan.seats.filter((seat) => is.get(seat.participationId) !== seat.seatId)
+  const sit = after.filter((seat) => was.get(seat.participationId) !== seat.seatId)
   if (leave.length + sit.length === 0) return { changed: 0, unseated: 0 }
-  const ids = leave.map((one) => one.participationId)
+  const ids = leave.map((seat) => seat.participationId)
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id, participationId: { in: ids } } })
   await writeSeats(tx, plan.id, sit)
   await tx.seatingPlan.update({ where: { id: plan.id }, data: { revision: { increment: 1 } } })
-  const unseated = leave.filter((one) => !is.has(one.participationId))
+  const unseated = leave.filter((seat) => !is.has(seat.participationId))
   await auditFollow(tx, actor, situation, sit.length, unseated)
   return { changed: sit.length, unseated: unseated.length }
 }
@@ -75,7 +75,7 @@ async function auditFollow(
     after: {
       from: plan?.hallFrom?.title ?? "",
       changed,
-      unseated: unseated.map((one) => names.get(one.participationId) ?? ""),
+      unseated: unseated.map((seat) => names.get(seat.participationId) ?? ""),
     },
   })
 }

@@ -84,7 +84,7 @@ async function writeChange(
   const attendIds = new Set(situation.attendIds)
   const decision = decideMoves(
     {
-      seats: plan.seats.map((one) => (released(one, ask, broken) ? { ...one, locked: false } : one)),
+      seats: plan.seats.map((seat) => (released(seat, ask, broken) ? { ...seat, locked: false } : seat)),
       seatOf: new Map(hall.geometry.seats.map((seat) => [seat.id, seat])),
       nameOf: new Map(situation.participants.map((person) => [person.id, person.name])),
       attendIds,
@@ -122,6 +122,8 @@ function differing(shown: readonly CardMove[], now: readonly CardMove[]): number
   const cards = new Map<string, number>()
   for (const card of shown) cards.set(key(card), 1)
   const others = now.filter((card) => !cards.delete(key(card)))
-  return new Set([...others.map((card) => card.participationId), ...[...cards.keys()].map((one) => one.split(" ")[0])])
-    .size
+  return new Set([
+    ...others.map((card) => card.participationId),
+    ...[...cards.keys()].map((cardKey) => cardKey.split(" ")[0]),
+  ]).size
 }

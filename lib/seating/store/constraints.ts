@@ -37,8 +37,8 @@ function changedBetween(
   before: readonly Constraint[],
   after: readonly Constraint[],
 ): { before: Constraint | null; after: Constraint | null }[] {
-  const old = new Map(before.map((one) => [one.id, one]))
-  const now = new Map(after.map((one) => [one.id, one]))
+  const old = new Map(before.map((constraint) => [constraint.id, constraint]))
+  const now = new Map(after.map((constraint) => [constraint.id, constraint]))
   return [...new Set([...old.keys(), ...now.keys()])]
     .map((id) => ({ before: old.get(id) ?? null, after: now.get(id) ?? null }))
     .filter((pair) => JSON.stringify(pair.before) !== JSON.stringify(pair.after))

@@ -35,7 +35,7 @@ export async function keepSeats(
   if (ids.length === 0 && !settings) return null
   const names = new Map(situation.participants.map((person) => [person.id, person.name]))
   const [first] = step.kind === "move" ? step.moves : []
-  const seat = hall.geometry.seats.find((one) => one.id === first?.to)
+  const seat = hall.geometry.seats.find((candidate) => candidate.id === first?.to)
   const seats = step.kind === "move" ? step.moves.flatMap(({ from, to }) => [from ?? [], to ?? []].flat()) : []
   return keepStep(tx, actor, {
     eventId: event.id,

@@ -49,5 +49,5 @@ async function concernedBy(tx: Tx, planId: string, moves: readonly SeatMove[]): 
     where: { planId, seatId: { in: seats } },
     select: { participationId: true },
   })
-  return [...new Set([...moves, ...sitting].map((one) => one.participationId))]
+  return [...new Set([...moves, ...sitting].map((affected) => affected.participationId))]
 }

@@ -55,6 +55,6 @@ export async function headsOf(
     ...words,
     id: String(id),
     at: toMinutes(at),
-    who: words.who.flatMap((one) => names.get(one) ?? []),
+    who: words.who.flatMap((personId) => names.get(personId) ?? []),
   }))
 }

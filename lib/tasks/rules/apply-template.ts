@@ -26,9 +26,11 @@ function meetingsFor({ scope }: TemplateItem, { meetings, only }: Ground): (Meet
   if (only) return scope === "event" || scope === "meeting" || fits(only) ? [only] : []
   if (scope === "event") return [null]
   return meetings.filter(
-    (one) =>
-      !one.cancelled &&
-      (scope === "meeting" ? one.parentId === null && one.scopes.length > 0 && beginsTogether(one.kind) : fits(one)),
+    (meeting) =>
+      !meeting.cancelled &&
+      (scope === "meeting"
+        ? meeting.parentId === null && meeting.scopes.length > 0 && beginsTogether(meeting.kind)
+        : fits(meeting)),
   )
 }
 

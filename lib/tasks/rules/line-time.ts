@@ -78,7 +78,7 @@ function timesMeant({ half = "", hour, digits, part, minute, bare }: Parts): str
   const open = half === "" && !hour.startsWith("0") && given > 0
   const hours =
     late || (open && given < 6) ? [given + 12] : open && !digits && given <= 10 ? [given, given + 12] : [given]
-  return hours.map((one) => clockText(one * 60 + minutes))
+  return hours.map((value) => clockText(value * 60 + minutes))
 }
 
 /** `text`: the words as they stand in the line. `instants`: all they can mean; none when there is no such time. */

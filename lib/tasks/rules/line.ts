@@ -53,7 +53,7 @@ function staffIn(line: string, { staff }: Ground) {
     ({ name }) => words.includes(name) || !named.some((other) => other.name !== name && other.name.includes(name)),
   )
   const first = words[0]?.replace(/^[请由让]/, "") ?? ""
-  return whole.map((one) => ({ ...one, alone: words.includes(one.name) || first.startsWith(one.name) }))
+  return whole.map((match) => ({ ...match, alone: words.includes(match.name) || first.startsWith(match.name) }))
 }
 
 /**
@@ -71,7 +71,7 @@ export function readTaskLine(typed: string, ground: Ground, chosen: Partial<Reco
   }
   const settle = (part: LinePart, all: readonly string[]): string | null => {
     const options = [...new Set(all)]
-    const answer = options.length > 1 ? options.find((one) => one === chosen[part]) : (options[0] ?? "")
+    const answer = options.length > 1 ? options.find((option) => option === chosen[part]) : (options[0] ?? "")
     if (answer === undefined) questions.push({ part, options })
     return answer || null
   }
@@ -103,7 +103,7 @@ export function readTaskLine(typed: string, ground: Ground, chosen: Partial<Reco
   const doers = named.filter(({ alone }) => alone)
   const ownerId = settle("owner", doers.length > 0 ? doers.map(({ id }) => id) : [...named.map(({ id }) => id), ""])
   const once = doers.filter(({ name }) => doers.filter((other) => other.name === name).length === 1)
-  for (const { name } of doers.filter((one) => once.includes(one) || !ownerId || one.id === ownerId))
+  for (const { name } of doers.filter((doer) => once.includes(doer) || !ownerId || doer.id === ownerId))
     line = line.replace(name, " ")
   const title = line
     .replace(/^\s*[请由让]\s/, "")

@@ -19,13 +19,13 @@ const ESCALATE = 2 * 3_600_000
 const PRESSING = 2 * 3_600_000
 
 /**
- * Who is told what about a task now, the most pressing last. `told`: the marks of earlier reminders, with their times in
+ * Who is told what about a task now, the most pressing last. `toldAt`: the marks of earlier reminders, with their times in
  * milliseconds. The owner always hears before the leading official does. Of a task that is `calledOff` the owner hears only that,
  * if they knew of it.
  */
 export function remindersFor(
   task: TaskRecord & { readonly calledOff: boolean },
-  told: Readonly<Record<string, number>>,
+  toldAt: Readonly<Record<string, number>>,
   { zone, settings }: Pick<EventHead, "zone" | "settings">,
   now: Date,
 ): TaskReminder[] {
@@ -39,7 +39,7 @@ export function remindersFor(
     return []
   const given = `${ownerId} ${assignedAt}`
   const toOwner = (why: TaskReminder["why"], mark: string): TaskReminder => ({ to: ownerId, why, mark })
-  const [lastKnown] = Object.entries(told)
+  const [lastKnown] = Object.entries(toldAt)
     .filter(([mark]) => mark.startsWith(`due ${given}`))
     .sort((a, b) => b[1] - a[1])
   const off = `due ${given} off`
@@ -54,10 +54,10 @@ export function remindersFor(
     ...(isOverdue(task, now) ? [toOwner("overdue", `overdue ${given} ${dueAt}`)] : []),
   ]
   const upwards = lapses.flatMap(({ why, mark }) =>
-    leaderId && leaderId !== ownerId && now.getTime() - (told[mark] ?? now.getTime()) >= ESCALATE
+    leaderId && leaderId !== ownerId && now.getTime() - (toldAt[mark] ?? now.getTime()) >= ESCALATE
       ? { to: leaderId, why, mark: `${mark} ${leaderId}` }
       : [],
   )
   const others = [...(soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []), ...lapses, ...upwards]
-  return [...news, ...others.filter(({ mark }) => told[mark] === undefined)]
+  return [...news, ...others.filter(({ mark }) => toldAt[mark] === undefined)]
 }

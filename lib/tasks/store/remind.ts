@@ -44,9 +44,9 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "tasks")
     const lines = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)].map(([task, reasons]) => {
-      const owner = task.ownerId === id ? "" : people.find((one) => one.id === task.ownerId)?.name
+      const owner = task.ownerId === id ? "" : people.find((person) => person.id === task.ownerId)?.name
       const why = listed(
-        reasons.map((one) => t(`remind.${one.why}`)),
+        reasons.map((reason) => t(`remind.${reason.why}`)),
         locale,
       )
       return [why, task.title, reasons[0]?.meeting, dueText(task, event.zone, locale), owner]

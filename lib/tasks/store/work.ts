@@ -29,7 +29,10 @@ const step = (
     if (!worker.ok) return worker
     const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
     if (!task) return refuse({ code: "no_such_task" })
-    const theirs = worksOn({ ...task, helperIds: task.helpers.map((one) => one.participationId) }, worker.value.id)
+    const theirs = worksOn(
+      { ...task, helperIds: task.helpers.map((helper) => helper.participationId) },
+      worker.value.id,
+    )
     if (!theirs && !worker.value.plans)
       return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
     if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
@@ -124,7 +127,7 @@ export const reopenTask = (actor: Actor, ask: TaskAsk) =>
 
 /** The path of the user's own page of tasks in an event, which has their calendar. Refuses no_such_task when they have none there. */
 export async function ownTaskPage(actor: UserActor, { eventId }: TemplateAsk): Promise<Outcome<{ path: string }>> {
-  const place = (await placesWithTasks(actor))?.find((one) => one.eventId === eventId)
+  const place = (await placesWithTasks(actor))?.find((candidate) => candidate.eventId === eventId)
   if (!place) return refuse({ code: "no_such_task" })
   const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])
   return links.ok ? accept({ path: `${links.value[0]?.path}/tasks` }) : links

@@ -68,5 +68,5 @@ export async function askingNotices(eventId: string) {
     orderBy: { id: "desc" },
     take: 100,
   })
-  return all.filter((one) => one.kind === "EXPLICIT" || one === all.find(({ kind }) => kind === "PUBLISHED"))
+  return all.filter((notice) => notice.kind === "EXPLICIT" || notice === all.find(({ kind }) => kind === "PUBLISHED"))
 }

@@ -19,12 +19,12 @@ const FORECASTS = 6
 
 /** How many members of a meeting will come: at least those who said so, at most all who are not on leave. */
 function forecastOf(roll: Roll, answers: Presence) {
-  const held = { meetingId: roll.meetingId, startsAt: new Date(roll.startsAt) }
+  const occasion = { meetingId: roll.meetingId, startsAt: new Date(roll.startsAt) }
   const expected = roll.people.filter(({ member, away }) => member && !away)
   const sure = expected.filter(
     ({ id }) =>
-      !awayFrom(answers, id, held) &&
-      answers.get(id)?.some(({ answer, scope }) => answer === "ATTEND" && scopeCovers(scope, held)),
+      !awayFrom(answers, id, occasion) &&
+      answers.get(id)?.some(({ answer, scope }) => answer === "ATTEND" && scopeCovers(scope, occasion)),
   )
   return {
     id: roll.meetingId,

@@ -104,7 +104,7 @@ export async function headDeskFor({ eventId, participationId }: DelegateActor) {
   const led = me &&
     isHead(me) && {
       unit: me.groupName,
-      people: people.filter((one) => one !== me && one.groupId === me.groupId),
+      people: people.filter((person) => person !== me && person.groupId === me.groupId),
       actingId: agents.find(({ unit, role }) => unit === me.groupName && role === "approver")?.participationId ?? "",
     }
   return { event, led, requests: waiting.filter(({ approvers }) => approvers.includes(participationId)) }
@@ -122,7 +122,7 @@ export async function previewReplies(actor: Actor, eventId: string, file: Spread
   const { lines, problems, blank } = readReplies(
     tables.value,
     found.members,
-    LOCALES.map((one) => wordsFor(one, "units")),
+    LOCALES.map((language) => wordsFor(language, "units")),
   )
   if (lines.length > 500) return refuse({ code: "too_many_records" })
   const names = new Map(found.members.map(({ id, name }) => [id, name]))

@@ -107,7 +107,7 @@ export function readReplies(
       const [member, namesake] =
         byName
           .get(given.name?.replace(/\s/g, "") ?? "")
-          ?.filter((one) => !given.code || codeOfMember(one) === given.code) ?? []
+          ?.filter((candidate) => !given.code || codeOfMember(candidate) === given.code) ?? []
       const read = unitReply.safeParse(given)
       if (!member || namesake) fault("stranger", columns.indexOf("name"))
       else if (REPLY_FIELDS.every((field) => !given[field])) blank++

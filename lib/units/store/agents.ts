@@ -43,7 +43,7 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
       if (!me || !isHead(me) || role !== "approver" || me.groupName !== unit || (agent && agent.groupId !== me.groupId))
         return refuse({ code: "not_allowed" })
     }
-    if (agent && !people.some((one) => one.groupName === unit || one.unit === unit))
+    if (agent && !people.some((person) => person.groupName === unit || person.unit === unit))
       return refuse({ code: "no_such_group" })
     await tx.unitAgent.deleteMany({ where: place })
     if (participationId) await tx.unitAgent.create({ data: { ...place, participationId } })
@@ -65,22 +65,26 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
  * The delegation's word on a request for leave. A yes passes it to the secretariat; a no ends it, and is told at once. The office may
  * enter what the head has said by telephone. Refusals: no_such_leave, refusal_needs_reason.
  */
-export const endorseLeave = (actor: Actor, { eventId, presenceId, ...said }: z.output<typeof endorseAsk>, now: Date) =>
+export const endorseLeave = (
+  actor: Actor,
+  { eventId, presenceId, ...endorsement }: z.output<typeof endorseAsk>,
+  now: Date,
+) =>
   officeOrLink<unknown>(actor, eventId, mayRunEvent, async (tx, event) => {
     const waiting = (await awaitingHeads(event, tx)).find(({ id }) => id === presenceId)
     const row = waiting && (await requestRow(tx, presenceId))
     if (!waiting || !row || (actor.kind === "delegate" && !waiting.approvers.includes(actor.participationId)))
       return refuse({ code: "no_such_leave" })
-    if (said.decision === "REFUSED")
-      return said.note === ""
+    if (endorsement.decision === "REFUSED")
+      return endorsement.note === ""
         ? refuse({ code: "refusal_needs_reason" })
-        : writeDecision(tx, actor, event, row, said, now)
+        : writeDecision(tx, actor, event, row, endorsement, now)
     await tx.presence.update({ where: { id: presenceId }, data: { endorsedBy: actor.name } })
     await writeAudit(tx, actor, {
       eventId,
       action: "leave.check",
       subject: { kind: "participation", id: row.participationId, title: waiting.name },
-      after: said,
+      after: endorsement,
     })
     return accept(null)
   })

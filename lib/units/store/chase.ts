@@ -140,14 +140,14 @@ export const recordCall = (
       if (person.phone !== "") await recordLook(tx, actor, lookAtPhone(eventId, participationId, person.name), now)
     }
     if (result === "attends" || result === "leave") {
-      const said = await enterAnswerIn(
+      const receipt = await enterAnswerIn(
         tx,
         actor,
         recipientId,
         answerFields.parse({ answer: result === "leave" ? "LEAVE" : "ATTEND", reason: note }),
         now,
       )
-      if (!said.ok) return said
+      if (!receipt.ok) return receipt
     }
     if (result === "told") {
       await tx.noticeRecipient.updateMany({ where: { id: recipientId, readAt: null }, data: { readAt: now } })

@@ -36,12 +36,12 @@ async function sayForMember(
   actor: Actor,
   eventId: string,
   id: string,
-  said: { about: About; fields: AnswerFields },
+  answer: { about: About; fields: AnswerFields },
   now: Date,
 ) {
   const person = await lockPresence(tx, eventId, id)
   return person
-    ? sayPresence(tx, actor, person, { ...said, seenVersion: null }, now)
+    ? sayPresence(tx, actor, person, { ...answer, seenVersion: null }, now)
     : refuse({ code: "no_such_person" })
 }
 
@@ -64,18 +64,18 @@ export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof re
         const { reply } = member
         // The same file sent again asks for nothing again, also after a refusal.
         if (reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)) continue
-        const said =
+        const receipt =
           member.presenceId === "" || member.presenceId === reply?.presenceId
             ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
             : null
-        if (said && !said.ok) return said
+        if (receipt && !receipt.ok) return receipt
         const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
         const data = {
           content,
           adopted,
           authorName: actor.name,
           at: now,
-          presenceId: said?.value.presenceId ?? "",
+          presenceId: receipt?.value.presenceId ?? "",
           yieldsToId: "",
         }
         await tx.unitReply.upsert({ where: { participationId }, create: { ...data, participationId }, update: data })
@@ -110,16 +110,16 @@ export const settleReply = (
     )
     const patched = how === "adopt" ? await patchParticipant(tx, actor, { eventId, id: participationId, patch }) : null
     if (patched && !patched.ok) return patched
-    const said =
+    const receipt =
       how === "unit"
         ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: reply }, now)
         : null
-    if (said && !said.ok) return said
+    if (receipt && !receipt.ok) return receipt
     await tx.unitReply.update({
       where: { participationId },
       data: {
         own: { yieldsToId: member.presenceId },
-        unit: { presenceId: said?.value.presenceId },
+        unit: { presenceId: receipt?.value.presenceId },
         adopt: { adopted: true },
       }[how],
     })
@@ -173,8 +173,8 @@ export const replyToNotice = (
     if (!notice || people.length === 0) return refuse({ code: "changed_meanwhile" })
     if (people.length > 1 && fields.answer === "SUBSTITUTE") return refuse({ code: "substitute_for_one" })
     for (const { id } of people) {
-      const said = await sayForMember(tx, actor, eventId, id, { about: aboutOfNotice(notice), fields }, now)
-      if (!said.ok) return said
+      const receipt = await sayForMember(tx, actor, eventId, id, { about: aboutOfNotice(notice), fields }, now)
+      if (!receipt.ok) return receipt
     }
     return accept(people.length)
   })

@@ -54,7 +54,7 @@ function centreOut(left: number, middle: number, right: number, oddRight: boolea
 function byBlock(numbering: HallNumbering, { blocks }: RowShape): string[] {
   const { blockNames = [], ...plain } = numbering
   return [...new Set(blocks)].flatMap((block) => {
-    const count = blocks.filter((one) => one === block).length
+    const count = blocks.filter((other) => other === block).length
     return rowLabels({ ...plain, continuous: false }, "", count).map((label) => `${blockNames[block] ?? ""}${label}`)
   })
 }

@@ -54,15 +54,15 @@ function postProblems(post: ElectionPost, roll: Roll): Sentence[] {
     values: { post: id, ...values },
   })
   const namesakes = (name: string) =>
-    roll.people.filter((one) => one.name !== name && splitAnnotation(one.name).name === name)
+    roll.people.filter((person) => person.name !== name && splitAnnotation(person.name).name === name)
   return [
     ...(candidates.length < least ? [problem("tooFew", { least })] : []),
     ...(candidates.length > most && round !== "preliminary" ? [problem("tooMany", { most })] : []),
     ...(candidates.length <= most && round === "preliminary" ? [problem("needlessPreliminary")] : []),
     ...candidates.flatMap((name, at) => {
       if (candidates.indexOf(name) < at) return problem("twice", { name })
-      const meant = roll.people.some((one) => one.name === name) ? [] : namesakes(name)
-      return meant.length > 1 ? problem("namesakes", { name, names: { list: meant.map((one) => one.name) } }) : []
+      const meant = roll.people.some((person) => person.name === name) ? [] : namesakes(name)
+      return meant.length > 1 ? problem("namesakes", { name, names: { list: meant.map((person) => person.name) } }) : []
     }),
   ]
 }
@@ -91,9 +91,9 @@ function setupProblems(
   const groups = new Set(roll.quorum?.body === "congress" ? possible.flatMap(({ group }) => group || []) : [])
   const named = {
     candidateWorks: [...tellers, ...counters].filter((name) => candidates.has(name)),
-    tellerNoMember: tellers.filter((name) => !candidates.has(name) && !possible.some((one) => one.name === name)),
+    tellerNoMember: tellers.filter((name) => !candidates.has(name) && !possible.some((person) => person.name === name)),
     groupWithoutTeller: [...groups].filter(
-      (group) => !possible.some((one) => one.group === group && tellers.includes(one.name)),
+      (group) => !possible.some((person) => person.group === group && tellers.includes(person.name)),
     ),
     chiefNoTeller: chiefTellers.filter((name) => !tellers.includes(name)),
     tellerCounts: counters.filter((name) => tellers.includes(name)),
@@ -111,7 +111,7 @@ function setupProblems(
 
 /** The other elections of a meeting that are still under way. */
 export const heldBeside = (elections: readonly KeptElection[], id: string | null): KeptElection[] =>
-  elections.filter((one) => one.id !== id && one.state !== "announced" && one.state !== "annulled")
+  elections.filter((election) => election.id !== id && election.state !== "announced" && election.state !== "annulled")
 
 /** `setupProblems` of one of a meeting's elections. */
 export const electionProblems = (
@@ -122,9 +122,9 @@ export const electionProblems = (
   setupProblems(
     setup,
     roll,
-    heldBeside(elections, id).flatMap((one) => one.setup.posts),
+    heldBeside(elections, id).flatMap((election) => election.setup.posts),
   )
 
 /** A colour of paper that none of these elections has. */
 export const freeColour = (elections: readonly KeptElection[]): KeptElection["colour"] =>
-  BALLOT_COLOURS.find((colour) => elections.every((one) => one.colour !== colour)) ?? "white"
+  BALLOT_COLOURS.find((colour) => elections.every((election) => election.colour !== colour)) ?? "white"

@@ -21,7 +21,8 @@ function postFaults({ id: box, returned }: BoxCount, post: Post, counted: PostCo
     else if (all !== valid) fault("candidate_sum", all - valid, name)
   }
   for (const [name, votes] of Object.entries(others)) {
-    if (post.candidates.some((one) => nameKey(one) === nameKey(name))) fault("write_in_is_candidate", votes, name)
+    if (post.candidates.some((candidate) => nameKey(candidate) === nameKey(name)))
+      fault("write_in_is_candidate", votes, name)
     else if (votes > valid) fault("write_in_exceeds_valid", votes - valid, name)
   }
   // A ballot with more marks than seats is void, so the valid ones cannot hold more than this.

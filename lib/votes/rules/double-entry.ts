@@ -41,7 +41,7 @@ function fieldsOf({ returned, posts }: BoxCount): Map<string, Field & { value: n
       for (const field of ["for", "against", "abstain"] as const) all.push({ post, name, field, value: marks[field] })
     for (const [name, value] of Object.entries(counted.others)) all.push({ post, name, field: "for", value })
   }
-  return new Map(all.map((one) => [JSON.stringify([one.post, one.name, one.field]), one]))
+  return new Map(all.map((figure) => [JSON.stringify([figure.post, figure.name, figure.field]), figure]))
 }
 
 /** The fields in which two typings differ, without their values: each typist has to look at the paper again. */

@@ -211,7 +211,7 @@ export const resultBlocks = (election: KeptElection, counted: ElectionCount, wor
       words.t("box", { box: id }),
       sheets[0]?.figures.returned ?? 0,
       listed(
-        sheets.map((one) => one.typistName),
+        sheets.map((sheet) => sheet.typistName),
         words.locale,
       ),
     ]),

@@ -91,15 +91,15 @@ export const saveElection = (
 ) =>
   inRegister(actor, ask, now, async (open) => {
     const all = await electionsOf(ask, open.tx)
-    const before = all.find((one) => one.id === id)
+    const before = all.find((election) => election.id === id)
     if (id !== null && !before) return refuse({ code: "no_such_election" })
     if (before && before.state !== "draft" && before.state !== "approved") return refuse({ code: "election_moved_on" })
     const beside = heldBeside(all, id)
-    const same = beside.find((one) => one.colour === colour)
+    const same = beside.find((election) => election.colour === colour)
     if (same) return refuse({ code: "colour_taken", title: same.title })
     const setup = forTheBallot(given, open)
     if (setup.tellers.length === 0)
-      setup.tellers = proposeTellers(open.roll, [...setup.posts, ...beside.flatMap((one) => one.setup.posts)])
+      setup.tellers = proposeTellers(open.roll, [...setup.posts, ...beside.flatMap((election) => election.setup.posts)])
     if (setup.chiefTellers.length === 0) setup.chiefTellers = setup.tellers.slice(0, 2)
     const data = { title, colour, setup, state: "draft" }
     const saved =

@@ -27,7 +27,7 @@ type Ask = z.output<typeof votePaperAsk>
 type Content = Omit<ReportPaper, "subtitle">
 
 function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords): Content | null {
-  const vote = votes.find((one) => one.id === id)
+  const vote = votes.find((candidate) => candidate.id === id)
   if (!vote) return null
   const { figures, counted } = vote
   const attendance = wordsFor(locale, "attendance")
@@ -56,7 +56,7 @@ function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords
 
 function electionPaper({ elections, blocks }: Voting, { id, paper }: Ask, words: VoteWords): Content | null {
   const { t } = words
-  const election = elections.find((one) => one.id === id)
+  const election = elections.find((candidate) => candidate.id === id)
   if (!election) return null
   const { state, colour } = election
   const head = {

@@ -84,13 +84,13 @@ function announcements({ text, kind, meeting, plan }: TextGround) {
     const found = /(?<!原)定于|改为|调整为|今天是|(?<=^|[\s、.，）]|会议)(?:时间|地点)[:：]/u.exec(words)
     const titleOf = ({ title }: MeetingPlan) => splitAnnotation(title).name
     const aboutOther = () =>
-      meeting && !words.includes(titleOf(meeting)) && plan.meetings.some((one) => words.includes(titleOf(one)))
-    const said =
+      meeting && !words.includes(titleOf(meeting)) && plan.meetings.some((other) => words.includes(titleOf(other)))
+    const wording =
       found &&
       words
         .slice(found.index)
         .replace(/[^，]+/gu, (part) => (/报到|入场|回执|截止/u.test(part) ? " ".repeat(part.length) : part))
-    return found && said && !aboutOther() ? { words: said, at: at + found.index } : []
+    return found && wording && !aboutOther() ? { words: wording, at: at + found.index } : []
   })
 }
 

@@ -55,10 +55,10 @@ export function nameSlips(text: string, people: readonly Participant[]): { names
   const found = namesIn(text, people)
   const posts = found.flatMap(({ at, right: name }): TextSlip[] => {
     const [wrong, title] = TITLE_BEFORE.exec(text.slice(Math.max(0, at - 4), at)) ?? []
-    const held = (nameIndex(people).byName.get(name) ?? [])
+    const ownPosts = (nameIndex(people).byName.get(name) ?? [])
       .map(({ post, duty, presidiumDuty }) => `${post} ${duty} ${presidiumDuty}`)
       .join(" ")
-    const forms: string[] = (title && held.match(new RegExp(`副?${title}`, "g"))) || []
+    const forms: string[] = (title && ownPosts.match(new RegExp(`副?${title}`, "g"))) || []
     // 执行主席 and 常务主席 are offices of the session, whatever somebody's post is.
     if (!wrong || !forms[0] || forms.includes(wrong) || /(执行|常务)主席$/.test(text.slice(Math.max(0, at - 4), at)))
       return []

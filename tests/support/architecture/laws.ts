@@ -1,4 +1,5 @@
 import { functionsOf, unexplainedProps } from "./functions"
+import { vagueNames } from "./names"
 import { secondCopies } from "./one-home"
 import { FLOORS, floorOf, type Place, PURE_ROOMS, placeOf, ROOMS } from "./place"
 import type { Import, Module } from "./scan"
@@ -155,6 +156,8 @@ const cycles: Law = {
 
 const homes: Law = { name: "what has one home is not written twice", broken: secondCopies }
 
+const names: Law = { name: "variables, parameters and functions say what they are", broken: vagueNames }
+
 /** `_count: { select }` groups the whole table of the relation, however few rows are asked for. */
 const counts: Law = {
   name: "related rows are counted by groupBy or count",
@@ -182,6 +185,7 @@ export const LAWS: readonly Law[] = [
   functions,
   severities,
   homes,
+  names,
   counts,
   cycles,
 ]

@@ -51,12 +51,12 @@ export async function AuditTable({ lines }: { lines: readonly AuditLine[] }) {
               </td>
               <td style={{ minWidth: 130 }}>
                 <ul className="m-0 list-none p-0">
-                  {words.changes(line.differences).map((one) => (
-                    <li key={one.field} style={{ overflowWrap: "anywhere" }}>
-                      <span className="text-ink-2">{one.field + colonOf(locale)}</span>
-                      {one.before ? <del className="text-ink-2">{one.before}</del> : null}
-                      {one.before ? <span className="px-1">→</span> : null}
-                      {one.after ? <ins className="no-underline">{one.after}</ins> : t("nothing")}
+                  {words.changes(line.differences).map((change) => (
+                    <li key={change.field} style={{ overflowWrap: "anywhere" }}>
+                      <span className="text-ink-2">{change.field + colonOf(locale)}</span>
+                      {change.before ? <del className="text-ink-2">{change.before}</del> : null}
+                      {change.before ? <span className="px-1">→</span> : null}
+                      {change.after ? <ins className="no-underline">{change.after}</ins> : t("nothing")}
                     </li>
                   ))}
                 </ul>

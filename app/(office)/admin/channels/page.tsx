@@ -33,7 +33,7 @@ function ChannelForm({ channel: { kind, settings, hasSecret } }: { channel: Show
     min: 0,
     defaultValue: settings[name],
   })
-  const personal = PERSONAL_CHANNELS.some((one) => one === kind)
+  const personal = PERSONAL_CHANNELS.some((channel) => channel === kind)
   return (
     <FormDialog
       size="sm"
@@ -47,7 +47,7 @@ function ChannelForm({ channel: { kind, settings, hasSecret } }: { channel: Show
       <CheckField name="on" label={t("on")} defaultChecked={settings.on || !(hasSecret || settings.url)} />
       {kind === "sms" || kind === "robot" ? (
         <SelectField name="provider" label={t("fields.provider")} defaultValue={settings.provider}>
-          {optionsFor(PROVIDERS[kind], (one) => t(`kinds.${one}`))}
+          {optionsFor(PROVIDERS[kind], (provider) => t(`kinds.${provider}`))}
         </SelectField>
       ) : null}
       {CHANNEL_FIELDS[kind].map((name) => (

@@ -31,7 +31,7 @@ export function SignInRulesForm({ rules }: { rules: SignInRules }) {
       passwordDays: number("passwordDays"),
       passwordsRemembered: number("passwordsRemembered"),
       sessions: number("sessions"),
-      secondFactorFor: SECOND_FACTOR_FOR.find((one) => one === given.get("secondFactorFor")) ?? "nobody",
+      secondFactorFor: SECOND_FACTOR_FOR.find((audience) => audience === given.get("secondFactorFor")) ?? "nobody",
     })
   }
   const field = (name: Numeric) => (
@@ -63,9 +63,9 @@ export function SignInRulesForm({ rules }: { rules: SignInRules }) {
             hint={t("secondFactorForHint")}
             defaultValue={rules.secondFactorFor}
           >
-            {SECOND_FACTOR_FOR.map((one) => (
-              <option key={one} value={one}>
-                {t(`secondFactorOf.${one}`)}
+            {SECOND_FACTOR_FOR.map((audience) => (
+              <option key={audience} value={audience}>
+                {t(`secondFactorOf.${audience}`)}
               </option>
             ))}
           </SelectField>

@@ -53,13 +53,16 @@ export default async function AppointmentsPage({
           title={t("appointments.list")}
           none={t("appointments.none")}
           zone={zone}
-          holds={appointments.map((one) => ({
-            id: one.id,
-            title: `${one.personName} · ${one.title || t("taken")}`,
-            from: one.from,
-            to: one.to,
-            about: [one.venueName, one.note, one.createdByName],
-            marks: [one.tentative ? t("appointments.tentative") : "", one.confidential ? t("status.confidential") : ""],
+          holds={appointments.map((appointment) => ({
+            id: appointment.id,
+            title: `${appointment.personName} · ${appointment.title || t("taken")}`,
+            from: appointment.from,
+            to: appointment.to,
+            about: [appointment.venueName, appointment.note, appointment.createdByName],
+            marks: [
+              appointment.tentative ? t("appointments.tentative") : "",
+              appointment.confidential ? t("status.confidential") : "",
+            ],
             mayRemove: true,
           }))}
           remove={removeAppointmentAction}

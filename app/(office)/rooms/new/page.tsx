@@ -51,7 +51,7 @@ export default async function NewBookingPage({
   const { room, day, from, to } = given.parse(asked)
   const start = clockText(Math.min(settings.dayFrom + 60, 1380))
   const initial = emptyForm({
-    roomId: bookable.find((one) => one.id === room)?.id ?? "",
+    roomId: bookable.find((candidate) => candidate.id === room)?.id ?? "",
     day: day || dayOf(clock.now(), settings.zone),
     from: from || start,
     to: to || clockText(Math.min(settings.dayFrom + 120, 1440)),

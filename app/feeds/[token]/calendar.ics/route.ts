@@ -21,7 +21,7 @@ function read({ kind, subjectId }: FeedSubject): Promise<Feed | null> {
 }
 
 const matches = (asked: string | null, tag: string): boolean =>
-  (asked ?? "").split(",").some((one) => one.trim().replace(/^W\//, "") === tag || one.trim() === "*")
+  (asked ?? "").split(",").some((candidate) => candidate.trim().replace(/^W\//, "") === tag || candidate.trim() === "*")
 
 /**
  * The calendar of a feed link. Unknown, revoked and deleted ones get the same answer. Returns 304 when nothing has

@@ -32,7 +32,7 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
           {offered.map((kind, at) => (
             <Choice key={kind} optional name={`${at}`} label={t("choice", { number: at + 1 })} value={own[at] ?? ""}>
               <option value="">{t("unused")}</option>
-              {optionsFor(offered, (one) => t(`kinds.${one}`))}
+              {optionsFor(offered, (channel) => t(`kinds.${channel}`))}
             </Choice>
           ))}
           <Send>{t("save")}</Send>

@@ -76,7 +76,7 @@ export function OwnDuty({ desk, link, words }: { desk: DutyDesk; link: string; w
               <Fold title={t("askSwap")}>
                 <PostForm {...form} name="ask-swap" fields={fields}>
                   <Choice name="otherId" label={t("swapWith")}>
-                    {namedOptions(choices.map((one) => ({ id: one.id, name: named(one) })))}
+                    {namedOptions(choices.map((choice) => ({ id: choice.id, name: named(choice) })))}
                   </Choice>
                   <Send>{t("sendSwap")}</Send>
                 </PostForm>

@@ -20,11 +20,11 @@ const staffForm = <Ask>(
   name: string,
   schema: z.ZodType<Ask>,
   store: (actor: LinkedDelegate, ask: Ask, now: Date) => Promise<Outcome<unknown>>,
-  said = "noted",
+  reply = "noted",
 ) => {
   const take = delegateForm(`delegate.${name}`, schema, async (delegate: LinkedDelegate, ask) => {
     const outcome = await store(delegate, ask, clock.now())
-    return outcome.ok ? accept(said) : outcome
+    return outcome.ok ? accept(reply) : outcome
   })
   return (delegate: LinkedDelegate, fields: unknown) =>
     take(delegate, Object.assign({}, fields, { eventId: delegate.eventId }))

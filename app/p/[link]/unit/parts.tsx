@@ -38,8 +38,8 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
     <PostForm link={link} failed={words.t("postFailed")} name="unit-reply" fields={{ participationId: id }}>
       <Choice name="answer" label={t("fields.answer")} value={reply?.answer}>
         {optionsFor(
-          ANSWERS.filter((one) => represented || one !== "SUBSTITUTE"),
-          (one) => t(`values.${one}`),
+          ANSWERS.filter((answer) => represented || answer !== "SUBSTITUTE"),
+          (answer) => t(`values.${answer}`),
         )}
       </Choice>
       {lines("reason")}
@@ -58,7 +58,7 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
         ))}
         <Choice optional name="diet" label={t("fields.diet")} value={reply?.diet}>
           <option value="">—</option>
-          {optionsFor(["halal", "vegetarian"] as const, (one) => t(`values.${one}`))}
+          {optionsFor(["halal", "vegetarian"] as const, (diet) => t(`values.${diet}`))}
         </Choice>
         <label className="flex items-center gap-2">
           <input type="checkbox" name="wheelchair" defaultChecked={reply?.wheelchair} />
@@ -196,7 +196,7 @@ export function HeadPart({
                 request.reason,
               ].join(" · ")}
             >
-              {optionsFor(["APPROVED", "REFUSED"] as const, (one) => t(`endorse.${one}`))}
+              {optionsFor(["APPROVED", "REFUSED"] as const, (decision) => t(`endorse.${decision}`))}
             </Choice>
             <Line name="note" label={t("endorse.note")} value="" max={500} />
             <Send>{t("endorse.send")}</Send>
@@ -228,7 +228,7 @@ export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: 
           {namedOptions([...silent, { id: "all", name: t("allSilent") }])}
         </Choice>
         <Choice name="answer" label={t("fields.answer")}>
-          {optionsFor(ANSWERS, (one) => t(`values.${one}`))}
+          {optionsFor(ANSWERS, (answer) => t(`values.${answer}`))}
         </Choice>
         {(["reason", "substituteName", "substitutePost"] as const).map((name) => (
           <Line key={name} name={name} label={t(`fields.${name}`)} value="" max={LONGEST[name]} />

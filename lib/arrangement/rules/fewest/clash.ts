@@ -41,9 +41,9 @@ const sticksOut = (inner: Spot, innerEnd: number, outer: Spot, outerEnd: number)
 
 /** True when two pieces cannot be at these places at the same time. */
 export function clashes(ground: Ground, i: number, a: Spot, j: number, b: Spot): boolean {
-  const one = ground.pieces[i] as Piece
+  const piece = ground.pieces[i] as Piece
   const other = ground.pieces[j] as Piece
-  const aEnd = a.from + one.length
+  const aEnd = a.from + piece.length
   const bEnd = b.from + other.length
   const tie = ground.tie(i, j)
   if (a.room >= 0 && a.room === b.room) {
@@ -65,5 +65,5 @@ export function clashes(ground: Ground, i: number, a: Spot, j: number, b: Spot):
         : [a.from - bEnd, ground.way[b.venue * ground.venues + a.venue] as number]
     if (gap < way) return true
   }
-  return ground.strict && one.busy && other.busy && noMeal(ground, a, aEnd, b, bEnd)
+  return ground.strict && piece.busy && other.busy && noMeal(ground, a, aEnd, b, bEnd)
 }

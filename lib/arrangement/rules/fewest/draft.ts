@@ -58,7 +58,7 @@ const EARLIER_DAY = 3
 export function costOfSpot({ now }: Piece, spot: Spot, shifts: readonly number[], keeps: Keeps): Cost {
   const shift = spot.from - now.from
   // Near its old time, or at the old distance to what it is tied to.
-  const far = Math.min(...[0, ...shifts].map((one) => Math.abs(shift - one)))
+  const far = Math.min(...[0, ...shifts].map((known) => Math.abs(shift - known)))
   return {
     ...FREE,
     days: Number(spot.day !== now.day),
@@ -71,5 +71,5 @@ export function costOfSpot({ now }: Piece, spot: Spot, shifts: readonly number[]
 export const costOfMoving = (pieces: readonly Piece[], moving: readonly number[]): Cost => ({
   ...FREE,
   moved: moving.length,
-  people: moving.reduce((all, one) => all + (pieces[one]?.slot.people.length ?? 0), 0),
+  people: moving.reduce((all, index) => all + (pieces[index]?.slot.people.length ?? 0), 0),
 })

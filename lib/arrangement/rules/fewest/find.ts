@@ -32,10 +32,10 @@ type Pairs = readonly (readonly [number, number])[]
 
 /** Pairs of which one still has to move, without those that share a piece: each of them costs one more move. */
 function apart(pairs: Pairs, placed: readonly Placed[], must: readonly number[]): Pairs {
-  const taken = new Set([...placed.map((one) => one.piece), ...must])
-  return pairs.filter(([one, other]) => {
-    if (taken.has(one) || taken.has(other)) return false
-    taken.add(one).add(other)
+  const taken = new Set([...placed.map((move) => move.piece), ...must])
+  return pairs.filter(([first, other]) => {
+    if (taken.has(first) || taken.has(other)) return false
+    taken.add(first).add(other)
     return true
   })
 }
@@ -56,8 +56,8 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
   const note = (placed: readonly Placed[], must: readonly number[], cost: Cost): void => {
     looks += NOTED
     const open = apart(pairs, placed, must)
-    const later = open.map(([one, other]) => {
-      const a = costOfMoving(pieces, [one])
+    const later = open.map(([first, other]) => {
+      const a = costOfMoving(pieces, [first])
       const b = costOfMoving(pieces, [other])
       return a.people < b.people ? a : b
     })
@@ -79,7 +79,7 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
     for (const spot of spotsFor(piece, placed)) {
       if (!stands(placed, piece, spot)) continue
       count += 1
-      if (!displaced(piece, spot)?.every((one) => moving.has(one))) continue
+      if (!displaced(piece, spot)?.every((index) => moving.has(index))) continue
       const { days, changed } = costOfSpot(pieces[piece] as Piece, spot, [], keeps)
       if (!least || days < least.days || (days === least.days && changed < least.changed))
         least = { ...FREE, days, changed }
@@ -91,7 +91,7 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
   /** Chooses the piece with the fewest places left, and sees what the draft will cost at least; null = a piece has no place. */
   const lookedAt = (draft: Draft): Draft | null => {
     const open = apart(pairs, draft.placed, draft.must)
-    const moving = new Set([...draft.placed.map((one) => one.piece), ...draft.must, ...open.flat()])
+    const moving = new Set([...draft.placed.map((move) => move.piece), ...draft.must, ...open.flat()])
     let next = -1
     let fewest = Number.POSITIVE_INFINITY
     let atLeast = draft.atLeast
@@ -105,7 +105,7 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
     }
     for (const pair of open) {
       const ways = pair.map((piece) => outlook(draft, piece, moving)[1])
-      if (ways.every((one) => one === null || one.days + one.changed > 0))
+      if (ways.every((way) => way === null || way.days + way.changed > 0))
         atLeast = sum(atLeast, { ...FREE, changed: 1 })
     }
     // Somebody who has not moved yet has to: that costs more than all the rest.
@@ -113,14 +113,14 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
   }
 
   const grow = ({ placed, must, cost }: Draft, piece: number): void => {
-    const rest = must.filter((one) => one !== piece)
-    const moving = new Set([...placed.map((one) => one.piece), ...must])
+    const rest = must.filter((other) => other !== piece)
+    const moving = new Set([...placed.map((move) => move.piece), ...must])
     const shifts = shiftsOf(piece, placed)
     for (const spot of spotsFor(piece, placed)) {
       if (!stands(placed, piece, spot)) continue
-      const more = (displaced(piece, spot) ?? []).filter((one) => !moving.has(one))
-      const here = costOfSpot(pieces[piece] as Piece, spot, shifts, keeps)
-      note([...placed, { piece, spot }], [...rest, ...more], sum(sum(cost, here), costOfMoving(pieces, more)))
+      const more = (displaced(piece, spot) ?? []).filter((other) => !moving.has(other))
+      const spotCost = costOfSpot(pieces[piece] as Piece, spot, shifts, keeps)
+      note([...placed, { piece, spot }], [...rest, ...more], sum(sum(cost, spotCost), costOfMoving(pieces, more)))
     }
   }
 
@@ -138,9 +138,9 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
       const [open] = apart(pairs, placed, must)
       const trouble = open ?? troubleIn(placed)
       if (trouble === null) return placed
-      const gone = new Set(placed.map((one) => one.piece))
-      for (const one of trouble)
-        if (pieces[one]?.free && !gone.has(one)) note(placed, [one], sum(cost, costOfMoving(pieces, [one])))
+      const gone = new Set(placed.map((move) => move.piece))
+      for (const index of trouble)
+        if (pieces[index]?.free && !gone.has(index)) note(placed, [index], sum(cost, costOfMoving(pieces, [index])))
     }
   }
   return null

@@ -68,7 +68,9 @@ export function groundOf(ask: FewestAsk): { ground: Ground; places: Places } {
     venues: venues.size,
     meals: days.map((day) =>
       wishes.keepMeals
-        ? mealsOn(plan, dayNumber(day.from, zone)).filter((meal) => !eating.some((one) => overlaps(one, meal)))
+        ? mealsOn(plan, dayNumber(day.from, zone)).filter(
+            (meal) => !eating.some((mealTime) => overlaps(mealTime, meal)),
+          )
         : [],
     ),
     strict: true,

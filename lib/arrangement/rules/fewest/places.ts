@@ -28,7 +28,7 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestAsk, parts: Par
   const { plan } = prepared
   const { rooms, zone } = plan
   const outside = rooms.map(({ id }) =>
-    plan.outside.filter((one) => one.subjectKind === "ROOM" && one.subjectId === id),
+    plan.outside.filter((hold) => hold.subjectKind === "ROOM" && hold.subjectId === id),
   )
   const known = new Map<string, boolean>()
 
@@ -52,8 +52,8 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestAsk, parts: Par
     if (!slot.meeting) return []
     const fitIn = fitFor(slot.meeting, expectedPeople(slot.meeting, prepared).length, plan.settings)
     const taken = new Set(
-      pieces.flatMap((one) =>
-        overlaps({ from: one.now.from, to: one.now.from + one.length }, slot) ? [one.now.room] : [],
+      pieces.flatMap((other) =>
+        overlaps({ from: other.now.from, to: other.now.from + other.length }, slot) ? [other.now.room] : [],
       ),
     )
     const others = rooms.flatMap((room, at) => {
@@ -74,8 +74,8 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestAsk, parts: Par
 
   const at = (index: number, from: number, room: number): Spot | null => {
     const { length, now } = pieces[index] as Piece
-    const day = daysFor(index).find((one) => {
-      const midnight = days[one]?.from ?? 0
+    const day = daysFor(index).find((dayIndex) => {
+      const midnight = days[dayIndex]?.from ?? 0
       return from >= midnight + wishes.dayFrom && from + length <= midnight + wishes.dayTo
     })
     // A meeting that only changes its room keeps its time, whatever the hours are.

@@ -8,9 +8,9 @@ export function smallestFirst<T>(compare: (a: T, b: T) => number) {
     return (compare(a.value, b.value) || a.turn - b.turn) < 0
   }
   const swap = (i: number, j: number): void => {
-    const one = items[i] as (typeof items)[number]
+    const swapped = items[i] as (typeof items)[number]
     items[i] = items[j] as (typeof items)[number]
-    items[j] = one
+    items[j] = swapped
   }
   return {
     put(value: T): void {

@@ -24,13 +24,13 @@ function toSolve(unwelcome: readonly Finding[], pieces: readonly Piece[], at: Re
   const pairs: [number, number][] = []
   const fixed = new Set<string>()
   for (const { a, b } of unwelcome) {
-    const one = at.get(a) ?? -1
+    const first = at.get(a) ?? -1
     const other = at.get(b ?? "") ?? -1
-    const mayOne = pieces[one]?.free
+    const mayOne = pieces[first]?.free
     const mayOther = pieces[other]?.free
     if (!mayOne && !mayOther) fixed.add(a)
-    else if (mayOne && mayOther) pairs.push([one, other])
-    else must.add(mayOne ? one : other)
+    else if (mayOne && mayOther) pairs.push([first, other])
+    else must.add(mayOne ? first : other)
   }
   return { must: [...must], pairs, fixed: [...fixed] }
 }
@@ -43,9 +43,11 @@ function toSolve(unwelcome: readonly Finding[], pieces: readonly Piece[], at: Re
 export function rearrange(ask: FewestAsk & { allowed: ReadonlySet<string>; prefer?: "room" | "time" }): Fewest {
   const { plan, allowed, prefer = "room" } = ask
   const found = findConflicts(plan, undefined, false).filter(isSettled)
-  const unwelcome = found.filter((one) => !allowed.has(one.id) && blocksPublishing(one))
-  const unfit = unwelcome.filter((one) => !CONFLICT_CHECKS[one.kind].solvedBy.includes("time")).map((one) => one.a)
-  const tolerated = found.filter((one) => allowed.has(one.id)).map(({ a, b }) => `${a} ${b}`)
+  const unwelcome = found.filter((finding) => !allowed.has(finding.id) && blocksPublishing(finding))
+  const unfit = unwelcome
+    .filter((finding) => !CONFLICT_CHECKS[finding.kind].solvedBy.includes("time"))
+    .map((finding) => finding.a)
+  const tolerated = found.filter((finding) => allowed.has(finding.id)).map(({ a, b }) => `${a} ${b}`)
   const { ground, places } = groundOf({ ...ask, unfit: new Set(unfit), tolerated: new Set(tolerated) })
   const { pieces } = ground
   const at = new Map(pieces.map((piece, index) => [piece.id, index]))
@@ -62,7 +64,9 @@ export function rearrange(ask: FewestAsk & { allowed: ReadonlySet<string>; prefe
   for (const strict of [true, false]) {
     const troubleIn = (placed: readonly Placed[]): number[] | null => {
       const left = findConflicts(planAfter(plan, movesOf(placed)), undefined, false)
-      const worse = left.find((one) => !allowed.has(one.id) && isSettled(one) && (strict || blocksPublishing(one)))
+      const worse = left.find(
+        (finding) => !allowed.has(finding.id) && isSettled(finding) && (strict || blocksPublishing(finding)),
+      )
       return worse ? [at.get(worse.a) ?? -1, at.get(worse.b ?? "") ?? -1] : null
     }
     for (const sameDay of [true, false]) {

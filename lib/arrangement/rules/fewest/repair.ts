@@ -7,7 +7,7 @@ import { type Fewest, rearrange } from "./rearrange"
 
 /** Whether the plan is to be kept as far as possible, and every meeting to arrange has a place already. */
 export const isRepair = ({ plan, wishes, concerned }: Asked): boolean =>
-  wishes.keep === "much" && concerned.every((id) => plan.meetings.find((one) => one.id === id)?.from != null)
+  wishes.keep === "much" && concerned.every((id) => plan.meetings.find((meeting) => meeting.id === id)?.from != null)
 
 /**
  * Repairs a plan with as few changes as possible: what a lost room has caused, else what blocks publishing among the meetings to
@@ -17,7 +17,7 @@ export function repair({ plan, wishes, loss, concerned }: Asked): Fewest {
   const about = new Set(concerned)
   const before = loss ? { ...plan, outside: plan.outside.filter((hold) => hold.causeId !== LOSS) } : plan
   const stays = findConflicts(before, undefined, false).filter(
-    (one) => loss !== null || !blocksPublishing(one) || ![...meetingsIn(one)].some((id) => about.has(id)),
+    (finding) => loss !== null || !blocksPublishing(finding) || ![...meetingsIn(finding)].some((id) => about.has(id)),
   )
-  return rearrange({ plan, wishes, allowed: new Set(stays.map((one) => one.id)) })
+  return rearrange({ plan, wishes, allowed: new Set(stays.map((finding) => finding.id)) })
 }

@@ -32,10 +32,10 @@ export function roomToMove(ground: Ground, places: Places, sameDay: boolean) {
   const usable = new Map<number, readonly Spot[]>()
   /** How far pieces have moved that this one follows or precedes. */
   const shiftsOf = (piece: number, placed: readonly Placed[]): number[] =>
-    placed.flatMap((one) => {
-      const tie = ground.tie(piece, one.piece)
+    placed.flatMap((move) => {
+      const tie = ground.tie(piece, move.piece)
       const together = tie !== null && (tie.before !== null || tie.after !== null || tie.inside !== 0 || tie.inStep)
-      return together ? [one.spot.from - (pieces[one.piece] as Piece).now.from] : []
+      return together ? [move.spot.from - (pieces[move.piece] as Piece).now.from] : []
     })
   /** The places at which all that would have to give way can do so. */
   const mayStand = (piece: number, spot: Spot): boolean =>
@@ -45,7 +45,7 @@ export function roomToMove(ground: Ground, places: Places, sameDay: boolean) {
     usable.set(piece, known)
     const { now } = pieces[piece] as Piece
     const along = shiftsOf(piece, placed).flatMap((shift) => places.at(piece, now.from + shift, now.room) ?? [])
-    const more = along.filter((spot) => ![now, ...known].some((one) => isSame(one, spot)) && mayStand(piece, spot))
+    const more = along.filter((spot) => ![now, ...known].some((other) => isSame(other, spot)) && mayStand(piece, spot))
     return more.length === 0 ? known : [...more, ...known]
   }
   return { displaced, shiftsOf, spotsFor }

@@ -11,15 +11,15 @@ function sharing({ slot: a }: Piece, { slot: b }: Piece): Pick<Tie, "shared" | "
   let needA = false
   let needB = false
   while (i < a.people.length && j < b.people.length && !(needA && needB)) {
-    const one = a.people[i] as number
+    const person = a.people[i] as number
     const other = b.people[j] as number
-    if (one === other) {
+    if (person === other) {
       shared = true
-      needA ||= !a.optional?.has(one)
-      needB ||= !b.optional?.has(one)
+      needA ||= !a.optional?.has(person)
+      needB ||= !b.optional?.has(person)
     }
-    if (one <= other) i += 1
-    if (other <= one) j += 1
+    if (person <= other) i += 1
+    if (other <= person) j += 1
   }
   return { shared, hard: needA && needB && !a.tentative && !b.tentative }
 }
@@ -34,7 +34,7 @@ export function tiesOf(
   { tree, peopleOf }: Prepared,
   tolerated: ReadonlySet<string> = new Set(),
 ): (i: number, j: number) => Tie | null {
-  const order = new Map(orders.map((one) => [`${one.before} ${one.after}`, one]))
+  const order = new Map(orders.map((pair) => [`${pair.before} ${pair.after}`, pair]))
   const known: (Tie | null | undefined)[] = new Array(pieces.length ** 2)
   const covered = (inner: string, outer: string): boolean =>
     peopleOf(outer).length === 0 || isSubset(peopleOf(inner), peopleOf(outer))

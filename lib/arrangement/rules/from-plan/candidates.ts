@@ -50,7 +50,7 @@ export const planWithout = (plan: ConflictPlan, loss: Loss): ConflictPlan => {
 
 /** Meetings in the lost room in that period, including set-up and clear-away. Pinned ones are included. */
 export function hitBy(plan: ConflictPlan, loss: Loss): string[] {
-  const room = plan.rooms.find((one) => one.id === loss.roomId)
+  const room = plan.rooms.find((candidate) => candidate.id === loss.roomId)
   if (!room) return []
   return placeable(plan)
     .filter(

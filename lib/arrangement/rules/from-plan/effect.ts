@@ -23,13 +23,13 @@ export function proposalEffect(plan: ConflictPlan, moves: readonly ProposedMove[
   const before = prepare(plan)
   const now = findConflicts(plan, before)
   const then = moves.length === 0 ? now : findConflicts(planAfter(plan, moves))
-  const nowIds = new Set(now.map((one) => one.id))
-  const thenIds = new Set(then.map((one) => one.id))
+  const nowIds = new Set(now.map((finding) => finding.id))
+  const thenIds = new Set(then.map((finding) => finding.id))
   const numbers = new Set(moves.flatMap((move) => Array.from(before.peopleOf(move.meetingId))))
   return {
-    solved: now.filter((one) => !thenIds.has(one.id)),
-    arising: then.filter((one) => !nowIds.has(one.id)),
-    remaining: then.filter((one) => nowIds.has(one.id)),
+    solved: now.filter((finding) => !thenIds.has(finding.id)),
+    arising: then.filter((finding) => !nowIds.has(finding.id)),
+    remaining: then.filter((finding) => nowIds.has(finding.id)),
     people: idsOf(
       [...numbers].sort((x, y) => x - y),
       before.roster,

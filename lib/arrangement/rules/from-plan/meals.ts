@@ -13,21 +13,21 @@ const STEP = 15
  */
 export function mealStretches(plan: ConflictPlan, grid: PlanGrid): Interval[] {
   const inRole = (role: MealRole): Interval[] =>
-    plan.meetings.flatMap((one) =>
-      one.cancelled || one.from === null || one.to === null || mealRole(one) !== role
+    plan.meetings.flatMap((meeting) =>
+      meeting.cancelled || meeting.from === null || meeting.to === null || mealRole(meeting) !== role
         ? []
-        : [{ from: one.from, to: one.to }],
+        : [{ from: meeting.from, to: meeting.to }],
     )
   const busy = inRole(BUSY)
   const eating = inRole(MEAL)
   return grid.days.flatMap((day) =>
     mealsOn(plan, dayNumber(day.from, plan.zone)).flatMap((meal) => {
-      if (eating.some((one) => overlaps(one, meal))) return []
+      if (eating.some((mealTime) => overlaps(mealTime, meal))) return []
       const middle = (meal.from + meal.to - meal.needed) / 2
       let best: { stretch: Interval; cost: number; off: number } | null = null
       for (let from = meal.from; from + meal.needed <= meal.to; from += STEP) {
         const stretch = { from, to: from + meal.needed }
-        const cost = busy.filter((one) => overlaps(one, stretch)).length
+        const cost = busy.filter((interval) => overlaps(interval, stretch)).length
         const off = Math.abs(from - middle)
         if (!best || cost < best.cost || (cost === best.cost && off < best.off)) best = { stretch, cost, off }
       }

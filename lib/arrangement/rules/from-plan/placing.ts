@@ -19,19 +19,19 @@ function stuckOf(meeting: MeetingPlan, wishes: ArrangeWishes, prepared: Prepared
   const expected = expectedPeople(meeting, prepared).length
   const fitIn = fitFor(meeting, expected, prepared.plan.settings)
   const fits = prepared.plan.rooms.filter((room) => wishes.rooms.includes(room.id)).map(fitIn)
-  if (fits.some((one) => one.fits)) return { reason: "no_free_time", meetingId: meeting.id }
+  if (fits.some((fit) => fit.fits)) return { reason: "no_free_time", meetingId: meeting.id }
   const missing = fits.reduce<readonly string[]>(
-    (least, one) => (one.missing.length < least.length ? one.missing : least),
+    (least, fit) => (fit.missing.length < least.length ? fit.missing : least),
     meeting.equipment ?? [],
   )
-  const largest = Math.max(0, ...fits.map((one) => one.seats))
+  const largest = Math.max(0, ...fits.map((fit) => fit.seats))
   return { reason: "no_room_fits", meetingId: meeting.id, expected, largest, missing }
 }
 
 /** Only the rooms of the meeting's current venue, if another one there is suitable. */
 function inOwnVenue(meeting: MeetingPlan, rows: Rows, plan: ConflictPlan): Rows {
-  const here = plan.rooms.find((room) => room.id === meeting.roomId)
-  const near = plan.rooms.map((room, at) => room.venueId === here?.venueId && (rows[at]?.length ?? 0) > 0)
+  const currentRoom = plan.rooms.find((room) => room.id === meeting.roomId)
+  const near = plan.rooms.map((room, at) => room.venueId === currentRoom?.venueId && (rows[at]?.length ?? 0) > 0)
   if (!plan.rooms.some((room, at) => near[at] && room.id !== meeting.roomId)) return rows
   return rows.map((row, at) => (near[at] ? row : []))
 }

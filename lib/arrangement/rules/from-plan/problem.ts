@@ -74,11 +74,11 @@ export function problemOf(
     const placing = mayMove.has(meeting.id) ? place(meeting) : null
     if (placing?.stuck) stuck.push(placing.stuck)
     if (placing && !placing.stuck) return [{ meeting, placing, movable: true }]
-    const here = meeting.roomId === null ? undefined : roomAt.get(meeting.roomId)
-    if (!hasTime(meeting) || here === undefined || !insideOneDay(grid, meeting.from, meeting.to)) return []
+    const roomIndex = meeting.roomId === null ? undefined : roomAt.get(meeting.roomId)
+    if (!hasTime(meeting) || roomIndex === undefined || !insideOneDay(grid, meeting.from, meeting.to)) return []
     const { start } = span(grid, meeting.from, meeting.to)
-    const allowedStarts = plan.rooms.map((_, at) => (at === here ? [start] : []))
-    return [{ meeting, placing: { allowedRooms: [here], allowedStarts, stuck: null }, movable: false }]
+    const allowedStarts = plan.rooms.map((_, at) => (at === roomIndex ? [start] : []))
+    return [{ meeting, placing: { allowedRooms: [roomIndex], allowedStarts, stuck: null }, movable: false }]
   })
   const meetings = rows.map((row) => row.meeting)
   const movable = rows.map((row) => row.movable)

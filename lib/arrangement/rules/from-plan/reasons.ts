@@ -24,11 +24,11 @@ export type MoveReason =
 type Place = Pick<ProposedMove, "from" | "to" | "roomId">
 
 /** What blocks publishing comes first; a room that is lost before all that follows from it. */
-const gravity = (one: Finding): number =>
-  (blocksPublishing(one) ? 0 : 10) +
-  (one.kind === "room_taken" && one.outsideTitle !== null
+const gravity = (finding: Finding): number =>
+  (blocksPublishing(finding) ? 0 : 10) +
+  (finding.kind === "room_taken" && finding.outsideTitle !== null
     ? 0
-    : one.kind === "order_broken" || one.kind.startsWith("child_")
+    : finding.kind === "order_broken" || finding.kind.startsWith("child_")
       ? 1
       : 2)
 
@@ -62,15 +62,18 @@ function objections(plan: ConflictPlan, moves: readonly ProposedMove[]) {
   const outOfStep = (id: string, now: Place, place: Place): MoveReason | null => {
     const old = before.get(id)
     if (!old || old.parentId === null) return null
-    const beside = plan.meetings.find((one) => {
-      const ranBeside = one.id !== id && one.parentId === old.parentId && one.from === old.from && one.to === old.to
-      return ranBeside && now.from !== place.from && prepared.meetings.get(one.id)?.from === now.from
+    const beside = plan.meetings.find((meeting) => {
+      const ranBeside =
+        meeting.id !== id && meeting.parentId === old.parentId && meeting.from === old.from && meeting.to === old.to
+      return ranBeside && now.from !== place.from && prepared.meetings.get(meeting.id)?.from === now.from
     })
     return beside ? { why: "together", meetingId: beside.id } : null
   }
   return ({ meetingId, ...now }: ProposedMove, place: Place): MoveReason | null => {
-    const there = new Set(judge({ meetingId, ...now }).map((one) => one.id))
-    const worse = judge({ meetingId, ...place }).filter((one) => !there.has(one.id) && one.kind !== "room_unconfirmed")
+    const there = new Set(judge({ meetingId, ...now }).map((conflict) => conflict.id))
+    const worse = judge({ meetingId, ...place }).filter(
+      (conflict) => !there.has(conflict.id) && conflict.kind !== "room_unconfirmed",
+    )
     const [finding] = worse.sort((a, b) => gravity(a) - gravity(b))
     if (finding) return { why: "finding", finding }
     return orderBroken(meetingId, place, orders, prepared.meetings) ?? outOfStep(meetingId, now, place)

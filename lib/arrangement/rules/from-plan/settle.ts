@@ -20,7 +20,7 @@ function ridersOf(plan: ConflictPlan): Rider[] {
     hold.members.slice(1).flatMap((id) => rider(meetings.get(id), meetings.get(hold.meetingId), true)),
   )
   const known = new Set(onStage.map(({ child }) => child.id))
-  const inside = plan.meetings.filter((one) => !one.cancelled && !known.has(one.id))
+  const inside = plan.meetings.filter((meeting) => !meeting.cancelled && !known.has(meeting.id))
   return [...onStage, ...inside.flatMap((child) => rider(child, parentAround(plan, child), false))]
 }
 

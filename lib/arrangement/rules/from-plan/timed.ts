@@ -10,7 +10,12 @@ export function parentAround(plan: ConflictPlan, meeting: MeetingPlan): Timed | 
   if (!hasTime(meeting) || meeting.parentId === null) return null
   const above = new Set(meetingTree(plan.meetings).ancestorsOf(meeting.id))
   const around = plan.meetings.find(
-    (one) => above.has(one.id) && !one.cancelled && hasTime(one) && one.from <= meeting.from && meeting.from < one.to,
+    (heading) =>
+      above.has(heading.id) &&
+      !heading.cancelled &&
+      hasTime(heading) &&
+      heading.from <= meeting.from &&
+      meeting.from < heading.to,
   )
   return around && hasTime(around) ? around : null
 }

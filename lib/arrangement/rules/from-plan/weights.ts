@@ -11,12 +11,12 @@ const TOLD_FACTOR = 3
  * published one.
  */
 export function moveWeight(meeting: MeetingPlan, people: number, published: PublishedPlace | undefined): number {
-  const told =
+  const announced =
     published !== undefined &&
     published.from === meeting.from &&
     published.to === meeting.to &&
     published.roomId === meeting.roomId
-  return (1 + Math.ceil(people / PEOPLE_PER_POINT)) * (told ? TOLD_FACTOR : 1)
+  return (1 + Math.ceil(people / PEOPLE_PER_POINT)) * (announced ? TOLD_FACTOR : 1)
 }
 
 const KEEP: Record<ArrangeWishes["keep"], number> = { much: 4000, normal: 400, little: 20 }

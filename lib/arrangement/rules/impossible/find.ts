@@ -34,7 +34,7 @@ function reachable(c: Compiled, meetings: readonly number[], rooms: readonly num
         open.fill(1, start, start + (c.duration[m] as number))
     }
   }
-  for (const one of c.real?.busy ?? []) if (one.person === person) open.fill(0, one.from, one.to)
+  for (const busy of c.real?.busy ?? []) if (busy.person === person) open.fill(0, busy.from, busy.to)
   return open.reduce((sum, grain) => sum + grain, 0)
 }
 

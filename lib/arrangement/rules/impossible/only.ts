@@ -12,10 +12,10 @@ export function withoutOthers(problem: Problem, kept: readonly number[]): Proble
     now: of(rules.now),
     roomGap: of(rules.roomGap),
     group: of(rules.group),
-    order: rules.order.flatMap((one) => {
-      const before = at.get(one.before)
-      const after = at.get(one.after)
-      return before === undefined || after === undefined ? [] : [{ ...one, before, after }]
+    order: rules.order.flatMap((pair) => {
+      const before = at.get(pair.before)
+      const after = at.get(pair.after)
+      return before === undefined || after === undefined ? [] : [{ ...pair, before, after }]
     }),
     related: rules.related.flatMap(([a, b]) => {
       const pair = [at.get(a), at.get(b)] as const

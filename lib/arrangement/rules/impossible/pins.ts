@@ -12,11 +12,11 @@ function clash(c: Compiled, a: number, at: At, b: number, bt: At): "too_long_for
   if (!areUnrelated(c, a, b)) return null
   const together = at.start < bt.start + (c.duration[b] as number) && bt.start < at.start + (c.duration[a] as number)
   if (together && (c.required[a * c.meetings + b] as number) > 0) return "too_long_for_person"
-  const held =
+  const clashes =
     at.room === bt.room &&
     holdFrom(c, a, at.start) < holdTo(c, b, bt.start) &&
     holdFrom(c, b, bt.start) < holdTo(c, a, at.start)
-  return held ? "too_many_for_rooms" : null
+  return clashes ? "too_many_for_rooms" : null
 }
 
 type Pin = { m: number; at: At }
@@ -59,8 +59,8 @@ function blockersOf(c: Compiled, m: number, pins: readonly Pin[]): number[] | nu
   const against = places.map((at) => pins.filter((pin) => clash(c, m, at, pin.m, pin.at)).map((pin) => pin.m))
   if (against.some((by) => by.length === 0)) return null
   let needed = [...new Set(against.flat())]
-  for (const one of needed) {
-    const rest = needed.filter((other) => other !== one)
+  for (const pin of needed) {
+    const rest = needed.filter((other) => other !== pin)
     if (against.every((by) => by.some((other) => rest.includes(other)))) needed = rest
   }
   return needed

@@ -6,8 +6,8 @@ import { groupWords, meetingOf, type Paper, peopleById, seatWords } from "../pap
 
 /** The contents of all cards of one meeting, in walking order; null without seats. */
 export function cardFacts(paper: Paper, meetingId: string, { part, posts }: CardChoice): CardFact[] | null {
-  const seating = paper.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = paper.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meetingOf(paper, meetingId) || !seating || !hall) return null
   const people = peopleById(paper)
   const taken = new Map(seating.seats.map((seat) => [seat.seatId, seat]))
@@ -17,13 +17,13 @@ export function cardFacts(paper: Paper, meetingId: string, { part, posts }: Card
       const seat = taken.get(place.id)
       const person = seat && people.get(seat.participationId)
       if (!seat || !person) return []
-      const told = posts === "all" || (posts === "guests" && person.category !== "DEPUTY")
+      const showsPost = posts === "all" || (posts === "guests" && person.category !== "DEPUTY")
       const group = groupWords(paper, person)
       return [
         {
           id: person.id,
           name: person.name,
-          post: told ? postOf(person) : "",
+          post: showsPost ? postOf(person) : "",
           seatId: seat.seatId,
           seat: seatWords(paper, seat),
           group,

@@ -44,8 +44,8 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
     const points = Math.min(height / (lines.length === 1 ? 1 : 1.3), width / widest) * POINTS_PER_MM
     return { post: lines, postSize: Math.floor(points * 10) / 10 }
   }
-  const one = sized([post])
-  if (one.postSize >= height * LOW_POST * POINTS_PER_MM) return one
+  const oneLine = sized([post])
+  if (oneLine.postSize >= height * LOW_POST * POINTS_PER_MM) return oneLine
   const characters = [...post]
   const breaks = characters.flatMap((_, at) => {
     const before = characters[at - 1] ?? ""
@@ -54,10 +54,13 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
     const uneven = Math.abs(at - characters.length / 2) / characters.length
     return [{ at, cost: uneven + (/[ 、，；）]/u.test(before) || after === " " ? 0 : 0.2) }]
   })
-  const best = breaks.reduce((least, one) => (one.cost < least.cost ? one : least), { at: characters.length, cost: 2 })
-  if (best.at === characters.length) return one
-  const two = sized([characters.slice(0, best.at).join("").trim(), characters.slice(best.at).join("").trim()])
-  return two.postSize > one.postSize ? two : one
+  const best = breaks.reduce((least, candidate) => (candidate.cost < least.cost ? candidate : least), {
+    at: characters.length,
+    cost: 2,
+  })
+  if (best.at === characters.length) return oneLine
+  const twoLines = sized([characters.slice(0, best.at).join("").trim(), characters.slice(best.at).join("").trim()])
+  return twoLines.postSize > oneLine.postSize ? twoLines : oneLine
 }
 
 /**

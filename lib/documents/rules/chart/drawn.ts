@@ -31,8 +31,8 @@ export type DrawnHall = {
  */
 export function drawnHall(paper: Paper, meetingId: string, { view, section }: ChartChoice): DrawnHall | null {
   const meeting = meetingOf(paper, meetingId)
-  const seating = paper.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = paper.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meeting || !seating || !hall) return null
   const whole = hallGeometry(hall.description)
   const { companions = [] } = seating
@@ -43,14 +43,14 @@ export function drawnHall(paper: Paper, meetingId: string, { view, section }: Ch
   const { seats, size } = enlargeTableSeats(folded)
   const geometry = inView(cropTo({ ...folded, seats }, areas.drawn, size), view)
   const drawn = new Set(geometry.seats.map((seat) => seat.id))
-  const here = seating.seats.filter((seat) => drawn.has(seat.seatId))
+  const drawnSeats = seating.seats.filter((seat) => drawn.has(seat.seatId))
   const name = section === "" ? "" : (geometry.seats[0]?.sectionName ?? "")
   return {
     meeting,
     geometry,
     atTable: size,
-    left: [...areas.left, ...rows.map((one) => paper.t("rowsNotDrawn", one).trim())],
-    taken: new Map(here.map((seat) => [seat.seatId, seat.participationId])),
+    left: [...areas.left, ...rows.map((row) => paper.t("rowsNotDrawn", row).trim())],
+    taken: new Map(drawnSeats.map((seat) => [seat.seatId, seat.participationId])),
     companions: new Set(companions.filter((id) => drawn.has(id))),
     section: name,
   }

@@ -25,9 +25,9 @@ export function foldEmptyRows(
   if (empty.length < FEWEST || empty.length === rows.length) return { geometry, folded: [] }
   const bands = freeBands(geometry, rows, empty)
     .map((band) => ({ band, rows: empty.filter((row) => row.from >= band.from && row.to <= band.to) }))
-    .filter((one) => one.rows.length >= FEWEST)
+    .filter((band) => band.rows.length >= FEWEST)
   if (bands.length === 0) return { geometry, folded: [] }
-  const gone = new Set(bands.flatMap((one) => one.rows.flatMap((row) => row.seats.map((seat) => seat.id))))
+  const gone = new Set(bands.flatMap((band) => band.rows.flatMap((row) => row.seats.map((seat) => seat.id))))
   const cuts = bands.map(({ band }) => {
     const doors = geometry.doors.filter((door) => door.y >= band.from && door.y <= band.to)
     const most = Math.max(...["left", "right"].map((side) => doors.filter((door) => door.side === side).length))
@@ -56,7 +56,7 @@ export function foldEmptyRows(
       tables: geometry.tables.map(move),
       fixtures: geometry.fixtures.map(move),
     },
-    folded: bands.flatMap((one) => namesOf(one.rows, new Set(rows.map((row) => row.area)).size > 1)),
+    folded: bands.flatMap((band) => namesOf(band.rows, new Set(rows.map((row) => row.area)).size > 1)),
   }
 }
 

@@ -59,7 +59,7 @@ export function setName(
 ): { name: string; plain: boolean; size: number; narrow: number } {
   const ways = nameLines(name)
   const size = Math.min(usual, largest(ways, area))
-  const way = ways.find((one) => sizeOf(one, area) >= size - 0.001)
+  const way = ways.find((candidate) => sizeOf(candidate, area) >= size - 0.001)
   const points = Math.floor(size * 10) / 10
   const wide = ((way?.width ?? 1) * points) / POINTS_PER_MM
   const narrow = Math.min(1, Math.floor((area.width / wide) * 100) / 100)

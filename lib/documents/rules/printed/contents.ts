@@ -19,8 +19,8 @@ export function seatsOn(paper: Paper, meetingId: string, kind: string, section: 
   if (!meeting || !LISTED.includes(kind)) return null
   const people = peopleById(paper)
   const seats = seatsOf(paper, meetingId)
-  const seating = paper.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = paper.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   const inSection =
     section === "" || !hall
       ? null

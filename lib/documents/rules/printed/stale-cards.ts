@@ -6,13 +6,13 @@ type Held = PrintedCards["cards"][number]
 
 /** The cards of one meeting currently in the hall. A later card of a person replaces the earlier one. */
 function heldCards(prints: readonly PrintedCards[]): Map<string, Held> {
-  const held = new Map<string, Held>()
+  const cards = new Map<string, Held>()
   for (const print of prints) {
-    if (print.full) for (const [id, { seatId }] of [...held]) if (inPart(print, seatId)) held.delete(id)
-    for (const id of print.removed) held.delete(id)
-    for (const card of print.cards) held.set(card.id, card)
+    if (print.full) for (const [id, { seatId }] of [...cards]) if (inPart(print, seatId)) cards.delete(id)
+    for (const id of print.removed) cards.delete(id)
+    for (const card of print.cards) cards.set(card.id, card)
   }
-  return held
+  return cards
 }
 
 /** The printed cards of one meeting, oldest first. */
@@ -32,15 +32,15 @@ const inPart = ({ part }: PrintedCards, seatId: string): boolean =>
  */
 export function staleCards(records: readonly PrintedRecord[], now: readonly CardFact[]): StaleCards {
   const prints = cardPrints(records)
-  const held = heldCards(prints)
+  const printed = heldCards(prints)
   const covered = (seatId: string): boolean => prints.some((print) => print.full && inPart(print, seatId))
   const sitting = new Map(now.filter((card) => covered(card.seatId)).map((card) => [card.id, card]))
   const print = [...sitting.values()].flatMap((card) => {
-    const before = held.get(card.id)
+    const before = printed.get(card.id)
     const why: CardReason[] = before ? differences(before, card) : ["new"]
     return why.length > 0 ? [{ card, before: before ?? null, why }] : []
   })
-  const remove = [...held.values()]
+  const remove = [...printed.values()]
     .filter((card) => !sitting.has(card.id))
     .map(({ id, name, seat, seatId }) => ({ id, name, seat, seatId }))
   return { print, remove }
@@ -75,7 +75,10 @@ export function changesToList(records: readonly PrintedRecord[], now: readonly C
   if (stale.print.length + stale.remove.length > 0) return stale
   const last = records
     .filter(({ contents }) => contents?.kind === "cards")
-    .reduce<PrintedRecord | null>((newest, one) => (newest && newest.createdAt >= one.createdAt ? newest : one), null)
+    .reduce<PrintedRecord | null>(
+      (newest, print) => (newest && newest.createdAt >= print.createdAt ? newest : print),
+      null,
+    )
   const changed = last?.contents?.kind === "cards" && !last.contents.full
   return changed
     ? staleCards(

@@ -13,12 +13,12 @@ export function translateCards(
   meetingId: string,
   { print, remove }: StaleCards,
 ): StaleCards {
-  const seating = kept.plan.seating.find((one) => one.meetingId === meetingId)
-  const hall = kept.plan.halls.find((one) => one.id === seating?.hallId)
+  const seating = kept.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = kept.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   const seats = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.id, seatName(seat)]) : [])
-  const worded = <Held extends { seatId: string; seat: string }>(held: Held): Held => {
-    const name = seats.get(held.seatId)
-    return name && seatWords(kept, name) === held.seat ? { ...held, seat: seatWords(shown, name) } : held
+  const worded = <Held extends { seatId: string; seat: string }>(card: Held): Held => {
+    const name = seats.get(card.seatId)
+    return name && seatWords(kept, name) === card.seat ? { ...card, seat: seatWords(shown, name) } : card
   }
   return {
     print: print.map((task) => ({ ...task, card: worded(task.card), before: task.before && worded(task.before) })),

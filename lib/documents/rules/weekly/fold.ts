@@ -42,18 +42,18 @@ export function foldMeetings(
       const { parentId, place: _, ...rest } = first
       if (group.length === 1) return [{ ...rest, places: unique([first.place]) }]
       const heading = headings.get(parentId ?? "")
-      const people = unique(group.map((one) => one.people))
+      const people = unique(group.map((item) => item.people))
       const named =
         people.slice(0, PEOPLE_NAMED).join(words.comma) + (people.length > PEOPLE_NAMED ? words.andOthers : "")
       return [
         {
           ...rest,
           title: heading?.title ?? first.title,
-          places: unique(group.map((one) => one.place)),
+          places: unique(group.map((item) => item.place)),
           people: heading?.people || named,
           chair: "",
-          note: unique(group.map((one) => one.note)).join(words.comma),
-          contested: group.some((one) => one.contested),
+          note: unique(group.map((item) => item.note)).join(words.comma),
+          contested: group.some((item) => item.contested),
         },
       ]
     })

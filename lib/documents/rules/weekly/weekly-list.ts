@@ -61,7 +61,7 @@ export function weeklyDocument(items: readonly WeeklyItem[], paper: WeeklyPaper)
         const rows = own.filter((item) => partOf(startOn(item, span.from, zone)) === part)
         return rows.length === 0
           ? []
-          : [{ part, title: t(`weekly.parts.${part}`), rows: rows.map((one) => rowOf(one, paper)) }]
+          : [{ part, title: t(`weekly.parts.${part}`), rows: rows.map((row) => rowOf(row, paper)) }]
       }),
     }
   })
@@ -138,7 +138,7 @@ function rowOf(item: WeeklyItem, { t, zone, locale }: WeeklyPaper): WeeklyRow {
 const isWorked = ({ workdays }: WeeklyPaper, iso: string, index: number): boolean => workdays[iso] ?? index < 5
 
 function markOf(paper: WeeklyPaper, iso: string, index: number): string {
-  const said = paper.workdays[iso]
-  if (said === undefined || said === index < 5) return ""
-  return paper.t(said ? "weekly.worked" : "weekly.off")
+  const isWorkday = paper.workdays[iso]
+  if (isWorkday === undefined || isWorkday === index < 5) return ""
+  return paper.t(isWorkday ? "weekly.worked" : "weekly.off")
 }

@@ -16,7 +16,7 @@ export function readJson(text: string): JsonRead {
   let at = text.charCodeAt(0) === 0xfeff ? 1 : 0
   let line = 1
   let counted = 0
-  const here = (): number => {
+  const currentLine = (): number => {
     for (let next = text.indexOf("\n", counted); next >= 0 && next < at; next = text.indexOf("\n", counted)) {
       line += 1
       counted = next + 1
@@ -24,7 +24,7 @@ export function readJson(text: string): JsonRead {
     return line
   }
   const broken = (): never => {
-    throw new Unreadable({ line: here(), code: "json_broken", data: {} })
+    throw new Unreadable({ line: currentLine(), code: "json_broken", data: {} })
   }
   const take = (pattern: RegExp): string | null => {
     pattern.lastIndex = at
@@ -64,17 +64,17 @@ export function readJson(text: string): JsonRead {
   }
   const value = (depth: number): unknown => {
     const first = sign()
-    if (depth > MAX_DEPTH) throw new Unreadable({ line: here(), code: "too_deep", data: { most: MAX_DEPTH } })
+    if (depth > MAX_DEPTH) throw new Unreadable({ line: currentLine(), code: "too_deep", data: { most: MAX_DEPTH } })
     if (first === '"') return string()
     if (first === "[") {
       const list: unknown[] = []
-      lines.set(list, here())
+      lines.set(list, currentLine())
       parts("]", () => list.push(value(depth + 1)))
       return list
     }
     if (first === "{") {
       const object: Record<string, unknown> = {}
-      lines.set(object, here())
+      lines.set(object, currentLine())
       parts("}", () => {
         if (sign() !== '"') broken()
         const key = string()
@@ -92,6 +92,6 @@ export function readJson(text: string): JsonRead {
   if (sign() !== "") broken()
   return {
     value: whole,
-    lineOf: (one) => (typeof one === "object" && one !== null ? (lines.get(one) ?? null) : null),
+    lineOf: (node) => (typeof node === "object" && node !== null ? (lines.get(node) ?? null) : null),
   }
 }

@@ -59,8 +59,8 @@ export function matchPeople(
   for (const { name, role, optional } of people) {
     const bearers = names.get(plainWord(name)) ?? []
     // Of several people with the same name, prefer the one who already takes part.
-    const there = bearers.filter((one) => present.has(one))
-    if (there.length > 1 && there.every((one) => covered.has(one))) continue
+    const there = bearers.filter((bearer) => present.has(bearer))
+    if (there.length > 1 && there.every((bearer) => covered.has(bearer))) continue
     const id = bearers.length === 1 ? bearers[0] : there.length === 1 ? there[0] : undefined
     if (bearers.length === 0) unknown.push(name)
     else if (id === undefined) ambiguous.push({ name, count: bearers.length })

@@ -24,12 +24,12 @@ export function ownFeed(
   existing: readonly MeetingPlan[],
   rooms: readonly RoomDto[],
 ): readonly ProgrammeMeeting[] {
-  const ours = new Map(existing.map((one) => [feedUid(one.id), one]))
-  return programme.meetings.map((said) => {
-    const found = ours.get(said.id)
-    if (!found) return said
+  const ours = new Map(existing.map((meeting) => [feedUid(meeting.id), meeting]))
+  return programme.meetings.map((incoming) => {
+    const found = ours.get(incoming.id)
+    if (!found) return incoming
     // Feeds say in the title of a cancelled meeting that it is cancelled.
-    const title = said.cancelled && said.title.includes(found.title) ? found.title : said.title
-    return { ...said, title, id: found.id, note: found.note, room: roomNamed(said.room, rooms) }
+    const title = incoming.cancelled && incoming.title.includes(found.title) ? found.title : incoming.title
+    return { ...incoming, title, id: found.id, note: found.note, room: roomNamed(incoming.room, rooms) }
   })
 }

@@ -79,32 +79,32 @@ function wordsAfter(before: string, was: readonly string[], now: readonly string
 }
 
 /** A known meeting keeps its room until the user has decided what the file's room is. */
-function roomOf(said: ProgrammeMeeting, found: MeetingPlan | undefined, meant: Ask["meant"]): RoomMatch {
-  const room = meant.get(said.room) ?? { kind: "none" }
+function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, meant: Ask["meant"]): RoomMatch {
+  const room = meant.get(incoming.room) ?? { kind: "none" }
   if (room.kind !== "undecided" || !found) return room
   return found.roomId === null ? { kind: "none" } : { kind: "room", roomId: found.roomId }
 }
 
-function valuesOf(said: ProgrammeMeeting, found: MeetingPlan | undefined, ask: Ask) {
+function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, ask: Ask) {
   const { programme, names, roster, meant } = ask
   const { format } = programme
-  const people = matchPeople(said.people, format, found?.scopes ?? [], names, roster)
+  const people = matchPeople(incoming.people, format, found?.scopes ?? [], names, roster)
   const words = (role: "ATTEND" | "CHAIR", before: string): string =>
-    ROLES_OF[format].includes(role) && said.people !== null
+    ROLES_OF[format].includes(role) && incoming.people !== null
       ? wordsAfter(before, singleNames(found?.scopes ?? [], [role], roster), singleNames(people.scopes, [role], roster))
       : before
   const values: ProgrammeValues = {
-    title: said.title.slice(0, LIMITS.title),
-    kind: kindFromWords(said.kind.slice(0, LIMITS.kind), ask.kindNames) || found?.kind || "OTHER",
-    from: said.from,
-    to: said.to,
-    room: roomOf(said, found, meant),
+    title: incoming.title.slice(0, LIMITS.title),
+    kind: kindFromWords(incoming.kind.slice(0, LIMITS.kind), ask.kindNames) || found?.kind || "OTHER",
+    from: incoming.from,
+    to: incoming.to,
+    room: roomOf(incoming, found, meant),
     scopes: people.scopes,
     scopeText: words("ATTEND", found?.scopeText ?? ""),
     chairText: words("CHAIR", found?.chairText ?? ""),
-    note: said.note.slice(0, LIMITS.note),
+    note: incoming.note.slice(0, LIMITS.note),
     // Conference programmes leave out cancelled events; only calendars mark them.
-    cancelled: format.startsWith("frab") ? (found?.cancelled ?? false) : said.cancelled,
+    cancelled: format.startsWith("frab") ? (found?.cancelled ?? false) : incoming.cancelled,
   }
   return { values, people }
 }
@@ -137,7 +137,7 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, ask: Ask): Field
 }
 
 function problemsOf(
-  said: ProgrammeMeeting,
+  incoming: ProgrammeMeeting,
   values: ProgrammeValues,
   people: ReturnType<typeof valuesOf>["people"],
   ask: Ask,
@@ -149,10 +149,10 @@ function problemsOf(
   }
   if (values.room.kind === "undecided")
     problems.push({ field: "room", code: "room_undecided", severity: "error", data: { room: values.room.name } })
-  const day = dayOf(fromMinutes(said.from), event.zone)
+  const day = dayOf(fromMinutes(incoming.from), event.zone)
   if (day < event.startsOn || day > event.endsOn) warn("day", "outside_event", { day })
-  if (said.title.length > LIMITS.title) warn("title", "text_shortened", { limit: LIMITS.title })
-  if (said.note.length > LIMITS.note) warn("note", "text_shortened", { limit: LIMITS.note })
+  if (incoming.title.length > LIMITS.title) warn("title", "text_shortened", { limit: LIMITS.title })
+  if (incoming.note.length > LIMITS.note) warn("note", "text_shortened", { limit: LIMITS.note })
   if (people.unknown.length > 0) warn("people", "people_as_words", { words: { list: people.unknown } })
   for (const { name, count } of people.ambiguous) warn("people", "scope_ambiguous", { name, count })
   return problems
@@ -206,17 +206,17 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     choices,
   )
   const ask: Ask = { ...context, programme, names: nameIndex(participants), roster: indexRoster(participants), meant }
-  const byExternal = new Map(existing.flatMap((one) => (one.externalId ? [[one.externalId, one]] : [])))
-  const byId = new Map(existing.map((one) => [one.id, one]))
+  const byExternal = new Map(existing.flatMap((meeting) => (meeting.externalId ? [[meeting.externalId, meeting]] : [])))
+  const byId = new Map(existing.map((meeting) => [meeting.id, meeting]))
   const used = new Set<string>()
-  const items = meetings.map((said, index): ProgrammeItem => {
-    const match = byExternal.get(said.id) ?? byId.get(said.id)
+  const items = meetings.map((incoming, index): ProgrammeItem => {
+    const match = byExternal.get(incoming.id) ?? byId.get(incoming.id)
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
-    const { values: read, people } = valuesOf(said, found, ask)
+    const { values: read, people } = valuesOf(incoming, found, ask)
     const { values, byHand } = found ? keepByHand(read, found, index + 1, ask) : { values: read, byHand: [] }
-    const told = partsOf(toldOf(read, found))
-    const problems = problemsOf(said, values, people, ask)
+    const parts = partsOf(toldOf(read, found))
+    const problems = problemsOf(incoming, values, people, ask)
     const changes = found ? changesOf(found, values, ask) : []
     const undecided = problems.some(({ severity }) => severity === "error")
     const action = undecided
@@ -228,13 +228,15 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
         : values.cancelled
           ? "skip"
           : "create"
-    return { said, meetingId: found?.id ?? null, action, values, changes, byHand, told, problems }
+    return { said: incoming, meetingId: found?.id ?? null, action, values, changes, byHand, told: parts, problems }
   })
   const counts = { create: 0, update: 0, unchanged: 0, skip: 0, error: 0 }
   for (const { action } of items) counts[action] += 1
   // A file without any known meeting is a different file, so nothing is missing from it.
   const notInFile =
-    used.size === 0 ? [] : existing.filter((one) => one.externalId && !used.has(one.id)).map(({ title }) => title)
+    used.size === 0
+      ? []
+      : existing.filter((meeting) => meeting.externalId && !used.has(meeting.id)).map(({ title }) => title)
   const waiting = (name: string): number =>
     items.filter(({ said, action }) => action === "error" && said.room === name).length
   const unknownRooms = unknown.map((room) => ({ ...room, waiting: waiting(room.name) }))

@@ -14,16 +14,16 @@ export type Told = Pick<
 >
 
 /** What a file said, as plain text that stays comparable, whatever rooms and kinds are called later. */
-export const partsOf = (one: Told): Record<Part, string> => ({
-  title: one.title,
-  kind: one.kind,
-  time: timeText(one.from, one.to),
-  room: one.roomId ?? "",
-  layout: one.layout,
-  scope: one.scopeText,
-  chair: one.chairText,
-  note: one.note,
-  dress: one.dress,
+export const partsOf = (meeting: Told): Record<Part, string> => ({
+  title: meeting.title,
+  kind: meeting.kind,
+  time: timeText(meeting.from, meeting.to),
+  room: meeting.roomId ?? "",
+  layout: meeting.layout,
+  scope: meeting.scopeText,
+  chair: meeting.chairText,
+  note: meeting.note,
+  dress: meeting.dress,
 })
 const timeText = (from: number | null, to: number | null): string =>
   from === null || to === null ? "" : `${from}-${to}`
@@ -37,15 +37,15 @@ export function saidOf(
   if (entry.row === 0) return before
   const has = (part: Part): boolean =>
     !columns || columns.has(part) || part === "title" || (part === "time" && columns.has("from"))
-  const said = Object.entries(partsOf(entry)).filter(([part]) => has(part as Part))
-  return { ...before, ...Object.fromEntries(said) }
+  const given = Object.entries(partsOf(entry)).filter(([part]) => has(part as Part))
+  return { ...before, ...Object.fromEntries(given) }
 }
 
 /** The parts of a meeting entered by hand since the last import, in which the file differs. */
 export function partsByHand(entry: Told, found: MeetingPlan, imported: ImportedMeeting): Part[] {
-  const here = partsOf(found)
+  const current = partsOf(found)
   const file = partsOf(entry)
-  return PARTS.filter((part) => here[part] !== file[part] && here[part] !== (imported[part] ?? ""))
+  return PARTS.filter((part) => current[part] !== file[part] && current[part] !== (imported[part] ?? ""))
 }
 
 /** The entry with these parts as they stand in the plan. Whom a scope or chair names goes with its words. */

@@ -50,23 +50,23 @@ function firstNumber(dates: readonly Dated[], given: GivenDays): DaySense["first
     return fits(month) === fits(date) ? [] : [fits(month) ? ("month" as const) : ("date" as const)]
   })
   const [vote] = votes
-  return vote !== undefined && votes.every((one) => one === vote) ? vote : null
+  return vote !== undefined && votes.every((other) => other === vote) ? vote : null
 }
 
 /** The year in which all weekdays are right, as near to today as possible. */
 function yearByWeekdays(dates: readonly Dated[], today: string): string | null {
-  const said = dates.flatMap(({ part, weekday }) =>
+  const withWeekday = dates.flatMap(({ part, weekday }) =>
     part.kind === "short" && weekday !== null ? [{ part, weekday }] : [],
   )
-  if (said.length === 0) return null
+  if (withWeekday.length === 0) return null
   const year = Number(today.slice(0, 4))
   const right = [0, 1, -1, 2, -2, 3, -3].find((more) =>
-    said.every(({ part, weekday }) => {
+    withWeekday.every(({ part, weekday }) => {
       const day = realDay(year + more, part.month, part.date)
       return day !== null && weekdayOf(day) === weekday
     }),
   )
-  const [first] = said
+  const [first] = withWeekday
   return right === undefined || !first ? null : realDay(year + right, first.part.month, first.part.date)
 }
 
@@ -111,7 +111,7 @@ export function senseOf(
     notes.push({ code: "year_assumed", data: { year: year.near.slice(0, 4), count, source: year.from } })
   if (first && dates.some(({ part }) => part.kind === "open")) notes.push({ code: "date_order", data: { first } })
   return {
-    sense: { near: year?.near ?? null, first, wholeDay: hours.some((one) => one !== null && one.hour > 12) },
+    sense: { near: year?.near ?? null, first, wholeDay: hours.some((time) => time !== null && time.hour > 12) },
     notes,
   }
 }

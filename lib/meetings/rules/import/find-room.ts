@@ -50,10 +50,10 @@ export function roomsAlike(names: readonly string[]): string[] {
 /** The similarity of two texts by pairs of characters: 1 = equal, 0 = nothing in common. */
 function likeness(a: string, b: string): number {
   const pairs = (text: string): string[] => Array.from(text, (sign, i) => sign + (text[i + 1] ?? ""))
-  const one = pairs(a)
+  const first = pairs(a)
   const other = new Set(pairs(b))
-  const shared = one.filter((pair) => other.has(pair)).length
-  return (2 * shared) / Math.max(1, one.length + other.size)
+  const shared = first.filter((pair) => other.has(pair)).length
+  return (2 * shared) / Math.max(1, first.length + other.size)
 }
 
 /**

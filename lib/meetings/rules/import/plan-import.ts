@@ -78,10 +78,10 @@ function completed(
     dress: has("dress") ? entry.dress : found.dress,
   }
   const part = (chair: boolean, column: string, sameWords: boolean): ScopeItem[] => {
-    const mine = (item: ScopeItem): boolean => (item.role === "CHAIR") === chair
-    if (!has(column)) return found.scopes.filter(mine)
-    const read = entry.scopes.filter(mine)
-    const byHand = found.scopes.filter((item) => mine(item) && item.kind === "PERSON")
+    const inColumn = (item: ScopeItem): boolean => (item.role === "CHAIR") === chair
+    if (!has(column)) return found.scopes.filter(inColumn)
+    const read = entry.scopes.filter(inColumn)
+    const byHand = found.scopes.filter((item) => inColumn(item) && item.kind === "PERSON")
     return sameWords ? [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))] : read
   }
   const scopes = [
@@ -92,9 +92,9 @@ function completed(
 }
 
 /** The key of a meeting as the last file had it, before somebody moved or renamed it. */
-function saidKey(said: ImportedMeeting | undefined, zone: Zone): string {
-  const from = Number(said?.time?.split("-")[0] || Number.NaN)
-  return said?.title === undefined || Number.isNaN(from) ? "" : dayKey(said.title, from, zone)
+function saidKey(imported: ImportedMeeting | undefined, zone: Zone): string {
+  const from = Number(imported?.time?.split("-")[0] || Number.NaN)
+  return imported?.title === undefined || Number.isNaN(from) ? "" : dayKey(imported.title, from, zone)
 }
 
 type View = Record<Compared, string>
@@ -122,38 +122,40 @@ export function planImport(
   const byDay = new Map(existing.map((meeting) => [dayKey(meeting.title, meeting.from, zone), meeting]))
   const asSaid = new Map(existing.map((meeting) => [saidKey(imported.get(meeting.id), zone), meeting]))
   const codeOf = new Map(existing.map((meeting) => [meeting.id, meeting.code]))
-  const view = (one: Omit<ScheduleEntry, "sheet" | "row" | "code" | "parentCode">, parent: string): View => ({
-    title: one.title,
-    kind: usualWord(one.kind),
-    time: timeWords(one.from, one.to, zone),
-    room: one.roomId === null ? "" : (roomNames.get(one.roomId) ?? ""),
-    layout: one.layout,
-    scope: one.scopeText,
-    people: scopeKey(one.scopes),
-    chair: one.chairText,
-    note: one.note,
-    dress: one.dress,
+  const view = (meeting: Omit<ScheduleEntry, "sheet" | "row" | "code" | "parentCode">, parent: string): View => ({
+    title: meeting.title,
+    kind: usualWord(meeting.kind),
+    time: timeWords(meeting.from, meeting.to, zone),
+    room: meeting.roomId === null ? "" : (roomNames.get(meeting.roomId) ?? ""),
+    layout: meeting.layout,
+    scope: meeting.scopeText,
+    people: scopeKey(meeting.scopes),
+    chair: meeting.chairText,
+    note: meeting.note,
+    dress: meeting.dress,
     parent,
   })
   const used = new Set<string>()
-  const items = read.entries.map((said): ImportItem => {
-    const key = dayKey(said.title, said.from, zone)
-    const found = (said.code === "" ? undefined : byCode.get(said.code)) ?? byDay.get(key) ?? asSaid.get(key)
-    const columns = read.columns.get(said.sheet)
-    const told = { byHand: [], said: saidOf(said, columns, (found && imported.get(found.id)) ?? {}) }
-    if (!found || used.has(found.id)) return { entry: said, action: "create", meetingId: null, changes: [], ...told }
+  const items = read.entries.map((incoming): ImportItem => {
+    const key = dayKey(incoming.title, incoming.from, zone)
+    const found = (incoming.code === "" ? undefined : byCode.get(incoming.code)) ?? byDay.get(key) ?? asSaid.get(key)
+    const columns = read.columns.get(incoming.sheet)
+    const provenance = { byHand: [], said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }
+    if (!found || used.has(found.id))
+      return { entry: incoming, action: "create", meetingId: null, changes: [], ...provenance }
     used.add(found.id)
     // A parent without a row of its own keeps its values.
-    if (said.row === 0) return { entry: said, action: "unchanged", meetingId: found.id, changes: [], ...told }
+    if (incoming.row === 0)
+      return { entry: incoming, action: "unchanged", meetingId: found.id, changes: [], ...provenance }
     const parentCode = found.parentId === null ? "" : (codeOf.get(found.parentId) ?? "")
-    const whole = completed(said, found, parentCode, columns)
+    const whole = completed(incoming, found, parentCode, columns)
     const before = view(found, parentCode)
     const known = imported.get(found.id)
     const byHand = (known ? partsByHand(whole, found, known) : []).map((field): HandChange & { field: Part } => ({
       field,
       from: before[field],
       to: view(whole, whole.parentCode)[field],
-      taken: isTaken(resolutions, said, field),
+      taken: isTaken(resolutions, incoming, field),
     }))
     const stays = byHand.flatMap(({ field, taken }) => (taken ? [] : field))
     const entry = withParts(whole, found, stays)
@@ -164,7 +166,7 @@ export function planImport(
       to: after[field],
     }))
     const action = changes.length > 0 ? "update" : "unchanged"
-    return { entry, action, meetingId: found.id, changes, ...told, byHand }
+    return { entry, action, meetingId: found.id, changes, ...provenance, byHand }
   })
   const count = (action: ImportItem["action"]): number => items.filter((item) => item.action === action).length
   const notInFile = existing

@@ -15,7 +15,7 @@ function readRowOf(entries: readonly ScheduleEntry[], rooms: readonly RoomDto[])
   const times = entries.flatMap(({ from, to }) => (from === null || to === null ? [] : [{ from, to }]))
   return {
     times: times.filter(
-      (one, index) => times.findIndex(({ from, to }) => from === one.from && to === one.to) === index,
+      (time, index) => times.findIndex(({ from, to }) => from === time.from && to === time.to) === index,
     ),
     room: enumerated([...new Set(titles)]),
     people: clauses([entries[0]?.scopeText, entries[0]?.chairText], "zh-CN"),
@@ -30,10 +30,10 @@ export function previewRows(read: ScheduleRead, plan: ScheduleImport, rooms: rea
     plan.items.filter(({ entry }) => entry.row > 0),
     ({ entry }) => rowKey(entry),
   )
-  const told = groupedBy(read.problems, rowKey)
+  const problemsByRow = groupedBy(read.problems, rowKey)
   return read.rows.map(({ skipped, times, ...row }): PreviewRow => {
     const own = items.get(rowKey(row)) ?? []
-    const problems = (told.get(rowKey(row)) ?? []).map(
+    const problems = (problemsByRow.get(rowKey(row)) ?? []).map(
       ({ field, code, severity, data }): CellProblem => ({ field, code, severity, data }),
     )
     const action = STATUSES.find((status) => own.some((item) => item.action === status))

@@ -145,13 +145,17 @@ export function readScheduleRow(
   if (bad || time.bad) return { drafts: [], above: time.above, times: time.times }
   const times: readonly (Interval | null)[] = time.times.length > 0 ? time.times : [null]
   const drafts = times.flatMap((slot) => {
-    const held = { ...draft, from: slot?.from ?? null, to: slot?.to ?? null }
+    const timed = { ...draft, from: slot?.from ?? null, to: slot?.to ?? null }
     // People are in the first room; the others are held for the same meeting.
     const others = (slot ? (rooms ?? []).slice(1) : []).map((roomId) => {
       const name = context.rooms?.find((room) => room.id === roomId)?.name ?? ""
-      return { ...held, title: `${title}（${name}）`, roomId, scopeText: "", chairText: "", scopes: [] }
+      return { ...timed, title: `${title}（${name}）`, roomId, scopeText: "", chairText: "", scopes: [] }
     })
-    return [held, ...others]
+    return [timed, ...others]
   })
-  return { drafts: drafts.map((one, n) => ({ ...one, code: numbered(code, n) })), above: time.above, times: time.times }
+  return {
+    drafts: drafts.map((part, n) => ({ ...part, code: numbered(code, n) })),
+    above: time.above,
+    times: time.times,
+  }
 }

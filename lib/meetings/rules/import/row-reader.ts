@@ -140,9 +140,9 @@ export class RowReader {
 
   /** The weekday told beside or instead of a day must be its own. */
   checkWeekday(day: string | undefined, written: Written | null | undefined): void {
-    const said = written?.days[0]?.weekday ?? written?.weekday ?? weekdayIn(this.cells.weekday, this.read)
-    if (said === null || !day || said === weekdayOf(day)) return
-    this.tell("weekday_disagrees", "day", { day, said, real: weekdayOf(day) }, "warning")
+    const weekday = written?.days[0]?.weekday ?? written?.weekday ?? weekdayIn(this.cells.weekday, this.read)
+    if (weekday === null || !day || weekday === weekdayOf(day)) return
+    this.tell("weekday_disagrees", "day", { day, said: weekday, real: weekdayOf(day) }, "warning")
   }
 }
 

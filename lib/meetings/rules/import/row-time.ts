@@ -60,7 +60,7 @@ function partsOf(row: RowReader, above: Above): RowParts | { days: readonly stri
     toDay,
     dayCell,
     timeCell,
-    allDay: YES.test(textOf(cells.allDay).trim()) || [timeCell, period, dayCell].some((one) => one?.allDay),
+    allDay: YES.test(textOf(cells.allDay).trim()) || [timeCell, period, dayCell].some((cell) => cell?.allDay),
   }
 }
 
@@ -105,7 +105,7 @@ function wholeDays(row: RowReader, first: readonly string[], lastDay: string | n
 /** 上午 in a merged or repeated cell above holds as long as it does not contradict the time. */
 function clocksOf(spans: readonly WrittenSpan[], { half, carried }: RowParts, wholeDay: boolean): SpanRead[] {
   const read = spansOf(spans, { half, wholeDay })
-  const failed = read.some((one) => "problem" in one)
+  const failed = read.some((result) => "problem" in result)
   return failed && carried ? spansOf(spans, { half: null, wholeDay }) : read
 }
 
@@ -115,13 +115,15 @@ function timesOn(row: RowReader, days: readonly string[], parts: RowParts): read
   const part = toDay?.days[0]?.part
   const spans = part ? parts.spans.map(({ from, to }) => ({ from, to: to && { ...to, day: part } })) : parts.spans
   const clocks = clocksOf(spans, parts, row.sense.wholeDay)
-  for (const one of clocks)
-    if ("problem" in one) row.tell(one.problem, one.problem === "ends_before_start" ? "to" : field, row.value(field))
-    else for (const code of one.told) row.tell(code, field, row.value(field), code === "next_day" ? "note" : "warning")
+  for (const clock of clocks)
+    if ("problem" in clock)
+      row.tell(clock.problem, clock.problem === "ends_before_start" ? "to" : field, row.value(field))
+    else
+      for (const code of clock.told) row.tell(code, field, row.value(field), code === "next_day" ? "note" : "warning")
   return days.flatMap((day) =>
-    clocks.flatMap((one, index) => {
+    clocks.flatMap((clock, index) => {
       const span = spans[index]
-      return ("problem" in one || !span ? null : row.interval(day, span, one, field)) ?? []
+      return ("problem" in clock || !span ? null : row.interval(day, span, clock, field)) ?? []
     }),
   )
 }
@@ -169,7 +171,7 @@ export function readRowTime(
   for (const text of [...(parts.timeCell?.remarks ?? []), ...(parts.dayCell?.remarks ?? [])])
     row.tell("remark_unread", parts.field, { value: text }, "warning")
   const { startsOn, endsOn } = context
-  const outside = days.find((one) => (startsOn !== null && one < startsOn) || (endsOn !== null && one > endsOn))
+  const outside = days.find((date) => (startsOn !== null && date < startsOn) || (endsOn !== null && date > endsOn))
   if (outside) row.tell("outside_event", "day", { day: outside }, "warning")
   return { times: row.bad ? [] : times, above: { ...next, times: row.bad ? [] : times }, bad: row.bad }
 }

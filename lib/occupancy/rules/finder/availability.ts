@@ -6,15 +6,15 @@ import type { Finder } from "./finder"
  */
 export function availability({ classes, ask }: Finder, from: number, to: number, step: number): Int32Array {
   const free = new Int32Array(Math.max(0, Math.ceil((to - from) / step))).fill(ask.required.length)
-  for (const one of classes) {
-    if (one.required === 0) continue
+  for (const peopleClass of classes) {
+    if (peopleClass.required === 0) continue
     let done = 0
-    for (let i = 0; i < one.from.length; i += 1) {
-      if (one.related[i] === 1) continue
+    for (let i = 0; i < peopleClass.from.length; i += 1) {
+      if (peopleClass.related[i] === 1) continue
       // In order of start. Steps that are already counted are not counted twice.
-      const first = Math.max(done, Math.floor(((one.from[i] as number) - from) / step))
-      const end = Math.min(free.length, Math.ceil(((one.to[i] as number) - from) / step))
-      for (let at = Math.max(0, first); at < end; at += 1) free[at] = (free[at] as number) - one.required
+      const first = Math.max(done, Math.floor(((peopleClass.from[i] as number) - from) / step))
+      const end = Math.min(free.length, Math.ceil(((peopleClass.to[i] as number) - from) / step))
+      for (let at = Math.max(0, first); at < end; at += 1) free[at] = (free[at] as number) - peopleClass.required
       done = Math.max(done, end)
     }
   }

@@ -28,7 +28,7 @@ const LAST = Number.MAX_SAFE_INTEGER - DAY
 /** The orders of a plan for a meeting without a time: as if it came last, so that what must come before it counts. */
 const ordersOfLast = (own: MeetingPlan, minutes: number, plan: ConflictPlan): readonly OrderPair[] => {
   const last = { ...own, from: LAST, to: LAST + minutes }
-  return orderPairs({ ...plan, meetings: plan.meetings.map((one) => (one === own ? last : one)) }, false)
+  return orderPairs({ ...plan, meetings: plan.meetings.map((meeting) => (meeting === own ? last : meeting)) }, false)
 }
 
 export function boundsOf(ask: FinderAsk, prepared: Prepared): Bounds {

@@ -27,8 +27,8 @@ export function busyBlocks(prepared: Prepared, from: number, to: number): Block[
     const { meeting } = slot
     const roles = meeting ? rolesOf(meeting.scopes, roster) : null
     for (const number of slot.people) {
-      const mine = blocks[number]
-      if (!mine) continue
+      const ownBlocks = blocks[number]
+      if (!ownBlocks) continue
       const block: Block = {
         id: `${slot.id}@${slot.from}`,
         from: slot.from,
@@ -40,7 +40,7 @@ export function busyBlocks(prepared: Prepared, from: number, to: number): Block[
         tentative: slot.tentative,
         clash: false,
       }
-      for (const other of mine) {
+      for (const other of ownBlocks) {
         if (other.to <= block.from) continue
         const related = other.meetingId !== null && meeting !== null && tree.related(other.meetingId, meeting.id)
         if (!related && !other.optional && !block.optional) {
@@ -48,7 +48,7 @@ export function busyBlocks(prepared: Prepared, from: number, to: number): Block[
           block.clash = true
         }
       }
-      mine.push(block)
+      ownBlocks.push(block)
     }
   }
   return blocks

@@ -18,17 +18,17 @@ export type DayGrade = {
  */
 export const dayGrades = (days: readonly Day[], offers: readonly TimeOffer[]): DayGrade[] =>
   days.map((day) => {
-    const mine = offers.filter((offer) => offer.from >= day.from && offer.from < day.to)
-    const [first = null] = mine
+    const dayOffers = offers.filter((offer) => offer.from >= day.from && offer.from < day.to)
+    const [first = null] = dayOffers
     const grade = first?.grade ?? "poor"
-    const reason = first ? (first.reasons.find((one) => !isMild(one)) ?? first.reasons[0] ?? null) : null
-    const possible = mine.filter((offer) => offer.grade !== "poor").length
+    const reason = first ? (first.reasons.find((candidate) => !isMild(candidate)) ?? first.reasons[0] ?? null) : null
+    const possible = dayOffers.filter((offer) => offer.grade !== "poor").length
     return {
       iso: day.iso,
       grade,
       possible,
       first,
-      reason: first || mine.length > 0 ? reason : { code: "other_day" },
+      reason: first || dayOffers.length > 0 ? reason : { code: "other_day" },
     }
   })
 

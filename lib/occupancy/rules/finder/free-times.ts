@@ -50,9 +50,9 @@ function bestRoom(finder: Finder, moment: Moment): { best: RoomNature | null; co
     count += 1
     const way = ways.get(nature.venue) ?? Math.round(nearness(finder, nature, moment).way)
     ways.set(nature.venue, way)
-    const here = finder.ask.now?.roomId === nature.room.id ? 0 : 1
+    const roomChange = finder.ask.now?.roomId === nature.room.id ? 0 : 1
     const approval = nature.room.needsApproval ? 1 : 0
-    const order = [here, nature.size, way, nature.usedBefore > 0 ? 0 : 1, approval, nature.spare]
+    const order = [roomChange, nature.size, way, nature.usedBefore > 0 ? 0 : 1, approval, nature.spare]
     if (best === null || compareOrders(order, bestOrder) < 0) {
       best = nature
       bestOrder = order
@@ -68,7 +68,7 @@ export function timeOffer(finder: Finder, from: number, to: number): TimeOffer {
   const possible = isPossible(reasons)
   const { best, count } = bestRoom(finder, moment)
   if (!best) {
-    const late = finder.rooms.map((room) => moment.at(room.venue)).find((one) => one.lateRequired > 0)
+    const late = finder.rooms.map((room) => moment.at(room.venue)).find((arrival) => arrival.lateRequired > 0)
     const slot = late && finder.prepared.slots[late.lateCause]
     const title = slot?.meeting?.title ?? slot?.outsideTitle ?? ""
     reasons.push(late ? { code: "too_far", people: late.lateRequired, title } : { code: "no_room" })

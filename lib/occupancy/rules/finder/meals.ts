@@ -25,7 +25,11 @@ export function mealCrossed(
   for (const meal of mealsOf(plan)) {
     const start = (meal.from + meal.to - meal.minutes) / 2
     if (minute >= start + meal.minutes || minute + to - from <= start) continue
-    if (classes.length > 0 && classes.every((one) => eatsIn(one, midnight + meal.from, midnight + meal.to))) continue
+    if (
+      classes.length > 0 &&
+      classes.every((peopleClass) => eatsIn(peopleClass, midnight + meal.from, midnight + meal.to))
+    )
+      continue
     return meal
   }
   return null
@@ -47,23 +51,24 @@ export function mealTaken(
     for (let day = midnight; day < to; day += DAY) {
       const window = { name: meal.name, from: day + meal.from, to: day + meal.to, needed: meal.minutes }
       if (to <= window.from || from >= window.to) continue
-      if (classes.some((one) => one.required > 0 && takenFrom(one, window, from, to))) return meal
+      if (classes.some((peopleClass) => peopleClass.required > 0 && takenFrom(peopleClass, window, from, to)))
+        return meal
     }
   return null
 }
 
 /** The people of the group who have time for the meal now, but not if [from, to) is taken as well. */
-function takenFrom(one: PeopleClass, window: MealWindow, from: number, to: number): boolean {
+function takenFrom(peopleClass: PeopleClass, window: MealWindow, from: number, to: number): boolean {
   const busy: number[] = []
-  for (let i = 0; i < one.from.length; i += 1) {
-    if ((one.from[i] as number) >= window.to || (one.to[i] as number) <= window.from) continue
-    if (one.meal[i] === MEAL) return false
-    if (one.meal[i] === BUSY) busy.push(i)
+  for (let i = 0; i < peopleClass.from.length; i += 1) {
+    if ((peopleClass.from[i] as number) >= window.to || (peopleClass.to[i] as number) <= window.from) continue
+    if (peopleClass.meal[i] === MEAL) return false
+    if (peopleClass.meal[i] === BUSY) busy.push(i)
   }
-  if (longestGap(window, busy, busy.length, one.from, one.to).left < window.needed) return false
-  const place = busy.filter((i) => (one.from[i] as number) <= from).length
-  const starts = Int32Array.from(busy, (i) => one.from[i] as number)
-  const ends = Int32Array.from(busy, (i) => one.to[i] as number)
+  if (longestGap(window, busy, busy.length, peopleClass.from, peopleClass.to).left < window.needed) return false
+  const place = busy.filter((i) => (peopleClass.from[i] as number) <= from).length
+  const starts = Int32Array.from(busy, (i) => peopleClass.from[i] as number)
+  const ends = Int32Array.from(busy, (i) => peopleClass.to[i] as number)
   const all = Array.from({ length: busy.length + 1 }, (_, i) => i)
   const begin = withAt(starts, place, from)
   const end = withAt(ends, place, to)

@@ -15,23 +15,23 @@ export function neighboursAt(classes: readonly PeopleClass[], from: number, to: 
     if (known) known.people += people
     else found.set(key, { slot, people, after })
   }
-  for (const one of classes) {
+  for (const peopleClass of classes) {
     let before = -1
     let latest = from - REACH
-    for (let i = 0; i < one.from.length; i += 1) {
-      const start = one.from[i] as number
-      const end = one.to[i] as number
-      if ((one.venue[i] as number) < 0) continue
+    for (let i = 0; i < peopleClass.from.length; i += 1) {
+      const start = peopleClass.from[i] as number
+      const end = peopleClass.to[i] as number
+      if ((peopleClass.venue[i] as number) < 0) continue
       if (start >= to) {
-        if (start - to <= REACH) add(one.slot[i] as number, one.people.length, true)
+        if (start - to <= REACH) add(peopleClass.slot[i] as number, peopleClass.people.length, true)
         break
       }
       if (end <= from && end >= latest) {
-        before = one.slot[i] as number
+        before = peopleClass.slot[i] as number
         latest = end
       }
     }
-    if (before >= 0) add(before, one.people.length, false)
+    if (before >= 0) add(before, peopleClass.people.length, false)
   }
   return [...found.values()].sort((a, b) => b.people - a.people || a.slot - b.slot)
 }

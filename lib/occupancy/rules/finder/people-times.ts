@@ -96,43 +96,43 @@ export function presenceAt(
   }
   let most = 0
   let mostLate = 0
-  for (const one of classes) {
+  for (const peopleClass of classes) {
     let late = -1
     let busy = -1
     let needed = 0
     let gap = 0
-    for (let i = 0; i < one.from.length && (one.from[i] as number) < to + ways.longest; i += 1) {
-      const start = one.from[i] as number
-      const end = one.to[i] as number
-      const place = one.venue[i] as number
+    for (let i = 0; i < peopleClass.from.length && (peopleClass.from[i] as number) < to + ways.longest; i += 1) {
+      const start = peopleClass.from[i] as number
+      const end = peopleClass.to[i] as number
+      const place = peopleClass.venue[i] as number
       if (end <= from - ways.longest) continue
       if (start < to && from < end) {
         // A meeting may share people with its parent or children, but not across venues.
-        if (one.related[i] === 0) busy = one.slot[i] as number
-        else if (venue >= 0 && place >= 0 && ways.minutes(place, venue) > 0) late = one.slot[i] as number
+        if (peopleClass.related[i] === 0) busy = peopleClass.slot[i] as number
+        else if (venue >= 0 && place >= 0 && ways.minutes(place, venue) > 0) late = peopleClass.slot[i] as number
       } else if (venue >= 0 && place >= 0 && place !== venue) {
         const way = end <= from ? ways.minutes(place, venue) : ways.minutes(venue, place)
         const between = end <= from ? from - end : start - to
         if (between < way) {
-          late = one.slot[i] as number
+          late = peopleClass.slot[i] as number
           needed = way
           gap = between
         }
       }
     }
     if (busy >= 0) {
-      found.busyRequired += one.required
-      found.busyOptional += one.optional
-      if (one.required > most) {
-        most = one.required
+      found.busyRequired += peopleClass.required
+      found.busyOptional += peopleClass.optional
+      if (peopleClass.required > most) {
+        most = peopleClass.required
         found.cause = busy
       }
     }
     if (late >= 0) {
-      found.lateRequired += one.required
-      found.lateOptional += one.optional
-      if (one.required > mostLate || found.lateCause < 0) {
-        mostLate = one.required
+      found.lateRequired += peopleClass.required
+      found.lateOptional += peopleClass.optional
+      if (peopleClass.required > mostLate || found.lateCause < 0) {
+        mostLate = peopleClass.required
         Object.assign(found, { lateCause: late, needed, gap })
       }
     }

@@ -64,7 +64,7 @@ function natureOf(room: RoomDto, ask: FinderAsk, used: number): Omit<RoomNature,
     if (short <= nearShort(ask.expected)) near += 1
     else no += 1
   } else reasons.push({ code: "seats", capacity, expected: ask.expected, layout })
-  const otherLayout = ask.layout !== "" && !room.layouts.some((one) => one.layout === ask.layout)
+  const otherLayout = ask.layout !== "" && !room.layouts.some((setup) => setup.layout === ask.layout)
   if (otherLayout) {
     against.push({ code: "no_layout", layout: ask.layout, instead: layout })
     near += 1

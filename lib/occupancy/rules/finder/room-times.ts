@@ -44,7 +44,7 @@ export function roomTimes(ask: FinderAsk, prepared: Prepared): (roomId: string) 
     own === null
       ? prepared.holds
       : roomHolds(
-          plan.meetings.filter((one) => one.id !== own),
+          plan.meetings.filter((meeting) => meeting.id !== own),
           plan.rooms,
           peopleOf,
         )

@@ -19,15 +19,15 @@ export function mealBook(slotAt: (index: number) => Slot | undefined, prepared: 
       for (const { window, gap, people } of book.values()) {
         const sides = [slotAt(gap.before), slotAt(gap.after)].filter((slot) => slot !== undefined)
         // The meeting of this plan comes first.
-        const [one, other] = sides[0]?.meeting ? sides : [...sides].reverse()
-        if (!one?.meeting) continue
+        const [first, other] = sides[0]?.meeting ? sides : [...sides].reverse()
+        if (!first?.meeting) continue
         const from = slotAt(gap.before)?.to ?? window.from
         const data = { kind: "break_too_short", meal: window.name, needed: window.needed, left: gap.left } as const
         found.push(
           makeFinding(
             data,
             {
-              a: one.id,
+              a: first.id,
               b: other?.id ?? null,
               outsideTitle: other?.outsideTitle ?? null,
               tag: `${window.name}@${window.from}${gap.before < 0 ? "<" : ">"}`,
@@ -35,7 +35,7 @@ export function mealBook(slotAt: (index: number) => Slot | undefined, prepared: 
               to: gap.left === 0 ? window.to : Math.max(from, window.from) + gap.left,
               minutes: window.needed - gap.left,
               people: idsOf(people, prepared.roster),
-              pairs: other ? [{ a: one.id, b: other.id, people: idsOf(people, prepared.roster) }] : [],
+              pairs: other ? [{ a: first.id, b: other.id, people: idsOf(people, prepared.roster) }] : [],
               atMost: sides.some((slot) => slot.tentative) ? "warning" : "blocksSaving",
             },
             prepared,

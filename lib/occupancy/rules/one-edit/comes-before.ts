@@ -1,8 +1,8 @@
 import type { Prepared, Slot } from "../prepare"
 
 /** True when `slot` would come before the meeting in the sorted list of slots. */
-export function comesBefore(slot: Slot, mine: Slot, prepared: Prepared): boolean {
-  if (slot.from !== mine.from) return slot.from < mine.from
-  if (slot.to !== mine.to) return slot.to < mine.to
-  return !slot.meeting || (prepared.order.get(slot.id) ?? 0) < (prepared.order.get(mine.id) ?? 0)
+export function comesBefore(slot: Slot, edited: Slot, prepared: Prepared): boolean {
+  if (slot.from !== edited.from) return slot.from < edited.from
+  if (slot.to !== edited.to) return slot.to < edited.to
+  return !slot.meeting || (prepared.order.get(slot.id) ?? 0) < (prepared.order.get(edited.id) ?? 0)
 }

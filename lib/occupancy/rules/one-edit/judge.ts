@@ -18,11 +18,11 @@ export type EditJudge = (place: EditPlace) => Finding[]
 
 /** The required orders that the meeting would break. */
 function orderSide(edited: MeetingPlan, look: Lookup, view: Prepared): Finding[] {
-  const orders = [edited, ...(look.waiting.get(edited.id) ?? []).filter(({ id }) => id !== edited.id)].flatMap((one) =>
-    waitsOf(one, view.meetings),
+  const orders = [edited, ...(look.waiting.get(edited.id) ?? []).filter(({ id }) => id !== edited.id)].flatMap(
+    (meeting) => waitsOf(meeting, view.meetings),
   )
   if (look.ordered.some(({ id }) => id === edited.id)) {
-    const all = look.ordered.map((one) => (one.id === edited.id ? edited : one))
+    const all = look.ordered.map((meeting) => (meeting.id === edited.id ? edited : meeting))
     orders.push(...sessionOrders(all, view.plan.settings))
   }
   return brokenOrders(
@@ -42,7 +42,9 @@ function treeSide(edited: MeetingPlan, look: Lookup, view: Prepared): Finding[] 
     if (look.slotOf.has(child.id)) found.push(treeFindingOf(child, view))
     below.push(...look.childrenOf(child.id))
   }
-  return found.filter((one): one is Finding => one !== null && (one.a === edited.id || one.b === edited.id))
+  return found.filter(
+    (finding): finding is Finding => finding !== null && (finding.a === edited.id || finding.b === edited.id),
+  )
 }
 
 /**

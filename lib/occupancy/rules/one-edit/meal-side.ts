@@ -33,12 +33,12 @@ function busyIn(
   meeting: Slot,
 ): number {
   const { items, reach } = look.lines
-  const mine = from.length - 1
+  const editedAt = from.length - 1
   let count = 0
   let placed = false
   const end = firstFrom((at) => from[items[at] as number] as number, range[0], range[1], window.to)
   const place = (): void => {
-    busy[count++] = mine
+    busy[count++] = editedAt
     placed = true
   }
   for (let at = end - 1; at >= range[0] && (reach[at] as number) > window.from; at -= 1) {
@@ -56,22 +56,22 @@ function busyIn(
 }
 
 /** Meals for which the meeting, together with the other meetings of its people, leaves too little time. */
-export function mealSide(mine: Slot, old: number, look: Lookup, view: Prepared, times: EditTimes): Finding[] {
-  if (mealsOf(view.plan).length === 0 || mealRole(mine.meeting) !== BUSY) return []
+export function mealSide(edited: Slot, old: number, look: Lookup, view: Prepared, times: EditTimes): Finding[] {
+  if (mealsOf(view.plan).length === 0 || mealRole(edited.meeting) !== BUSY) return []
   const { slots } = look.prepared
   const { starts } = look.lines
   const place = slots.length
-  times.from[place] = mine.from
-  times.to[place] = mine.to
-  const book = mealBook((index) => (index === place ? mine : slots[index]), view)
+  times.from[place] = edited.from
+  times.to[place] = edited.to
+  const book = mealBook((index) => (index === place ? edited : slots[index]), view)
   const { zone } = view.plan
-  for (let day = dayNumber(mine.from, zone); day <= dayNumber(mine.to - 1, zone); day += 1)
+  for (let day = dayNumber(edited.from, zone); day <= dayNumber(edited.to - 1, zone); day += 1)
     for (const window of look.mealsOn(day)) {
-      if (mine.from >= window.to || mine.to <= window.from) continue
-      for (let i = 0; i < mine.people.length; i += 1) {
-        const person = mine.people[i] as number
+      if (edited.from >= window.to || edited.to <= window.from) continue
+      for (let i = 0; i < edited.people.length; i += 1) {
+        const person = edited.people[i] as number
         const range = [starts[person] as number, starts[person + 1] as number] as const
-        const count = busyIn(window, range, old, look, times, mine)
+        const count = busyIn(window, range, old, look, times, edited)
         if (count < 0) continue
         const gap = longestGap(window, times.spare, count, times.from, times.to)
         if (gap.left < window.needed && (gap.before === place || gap.after === place)) book.add(window, gap, person)

@@ -19,7 +19,7 @@ const add = (pairs: Pairs, slot: number, person: number): void => {
  * through each person's timeline. `old` is the current slot of the meeting (−1 = none), which is ignored.
  */
 export function peopleSide(
-  mine: Slot,
+  edited: Slot,
   old: number,
   look: Lookup,
   view: Prepared,
@@ -27,46 +27,46 @@ export function peopleSide(
 ): Finding[] {
   const { slots, from, to } = look.prepared
   const { starts, items, reach } = look.lines
-  const venue = look.venueOf(mine.venueId)
+  const venue = look.venueOf(edited.venueId)
   const far = venue < 0 ? 0 : look.longestWay(venue)
   const [twice, before, after]: [Pairs, Pairs, Pairs] = [new Map(), new Map(), new Map()]
   const itemFrom = (place: number): number => from[items[place] as number] as number
 
   /** True when the meeting is the last place of the person before slot `next` (at `place` in the timeline). */
   const leadsTo = (next: number, place: number, first: number): boolean => {
-    for (let at = place - 1; at >= first && (reach[at] as number) >= mine.to; at -= 1) {
+    for (let at = place - 1; at >= first && (reach[at] as number) >= edited.to; at -= 1) {
       const other = items[at] as number
       const end = to[other] as number
       if (other === old || (look.slotVenue[other] as number) < 0 || end > (from[next] as number)) continue
-      if (end > mine.to || (end === mine.to && !comesBefore(slots[other] as Slot, mine, view))) return false
+      if (end > edited.to || (end === edited.to && !comesBefore(slots[other] as Slot, edited, view))) return false
     }
     return true
   }
 
-  for (let i = 0; i < mine.people.length; i += 1) {
-    const person = mine.people[i] as number
+  for (let i = 0; i < edited.people.length; i += 1) {
+    const person = edited.people[i] as number
     const first = starts[person] as number
     const end = starts[person + 1] as number
-    const later = firstFrom(itemFrom, first, end, mine.to)
-    for (let at = later - 1; at >= first && (reach[at] as number) > mine.from; at -= 1) {
+    const later = firstFrom(itemFrom, first, end, edited.to)
+    for (let at = later - 1; at >= first && (reach[at] as number) > edited.from; at -= 1) {
       const other = items[at] as number
-      if (other !== old && (to[other] as number) > mine.from) add(twice, other, person)
+      if (other !== old && (to[other] as number) > edited.from) add(twice, other, person)
     }
     if (venue < 0) continue
     let last = -1
-    const sooner = firstFrom(itemFrom, first, later, mine.from)
+    const sooner = firstFrom(itemFrom, first, later, edited.from)
     for (let at = sooner - 1; at >= first; at -= 1) {
       if (last >= 0 && (reach[at] as number) <= (to[last] as number)) break
       const other = items[at] as number
-      if (other === old || (to[other] as number) > mine.from || (look.slotVenue[other] as number) < 0) continue
+      if (other === old || (to[other] as number) > edited.from || (look.slotVenue[other] as number) < 0) continue
       if (last < 0 || (to[other] as number) > (to[last] as number)) last = other
     }
-    if (last >= 0 && mine.from - (to[last] as number) < look.way(look.slotVenue[last] as number, venue))
+    if (last >= 0 && edited.from - (to[last] as number) < look.way(look.slotVenue[last] as number, venue))
       add(before, last, person)
-    for (let at = later; at < end && itemFrom(at) < mine.to + far; at += 1) {
+    for (let at = later; at < end && itemFrom(at) < edited.to + far; at += 1) {
       const next = items[at] as number
       const where = look.slotVenue[next] as number
-      if (next === old || where < 0 || itemFrom(at) - mine.to >= look.way(venue, where)) continue
+      if (next === old || where < 0 || itemFrom(at) - edited.to >= look.way(venue, where)) continue
       if (leadsTo(next, at, first)) add(after, next, person)
     }
   }
@@ -74,17 +74,17 @@ export function peopleSide(
   const found: Finding[] = []
   for (const [slot, people] of twice) {
     const other = slots[slot] as Slot
-    if (maySharePeople(mine, other, view)) continue
-    const [one, two] = comesBefore(other, mine, view) ? [other, mine] : [mine, other]
-    const pair = twiceAgainst(one, two, people)
+    if (maySharePeople(edited, other, view)) continue
+    const [earlier, later] = comesBefore(other, edited, view) ? [other, edited] : [edited, other]
+    const pair = twiceAgainst(earlier, later, people)
     if (!alreadyTogether(pair.a, pair.b)) found.push(twiceFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
   }
-  const hurry = (one: Slot, two: Slot, people: number[]): void => {
-    const needed = look.way(look.venueOf(one.venueId), look.venueOf(two.venueId))
-    const pair = hurriedAgainst(one, two, people, needed)
+  const hurry = (earlier: Slot, later: Slot, people: number[]): void => {
+    const needed = look.way(look.venueOf(earlier.venueId), look.venueOf(later.venueId))
+    const pair = hurriedAgainst(earlier, later, people, needed)
     found.push(hurriedFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
   }
-  for (const [slot, people] of before) hurry(slots[slot] as Slot, mine, people)
-  for (const [slot, people] of after) hurry(mine, slots[slot] as Slot, people)
+  for (const [slot, people] of before) hurry(slots[slot] as Slot, edited, people)
+  for (const [slot, people] of after) hurry(edited, slots[slot] as Slot, people)
   return found
 }

@@ -13,11 +13,11 @@ function family(id: string, look: Lookup): MeetingPlan[] {
   const { meetings, tree } = look.prepared
   const root = tree.ancestorsOf(id).at(-1) ?? id
   const found = new Map<string, MeetingPlan>()
-  const take = (one: string): void => {
-    const meeting = meetings.get(one)
-    if (!meeting || found.has(one)) return
-    found.set(one, meeting)
-    for (const child of look.childrenOf(one)) take(child.id)
+  const take = (meetingId: string): void => {
+    const meeting = meetings.get(meetingId)
+    if (!meeting || found.has(meetingId)) return
+    found.set(meetingId, meeting)
+    for (const child of look.childrenOf(meetingId)) take(child.id)
   }
   take(root)
   return [...found.values()]
@@ -39,7 +39,7 @@ function familyClaims(meeting: Timed, look: Lookup, view: Prepared): { claims: C
   if (!sharesRoom(meeting, look, view)) return null
   const room = view.rooms.get(meeting.roomId)
   const all = family(meeting.id, look)
-    .map((one) => view.meetings.get(one.id) ?? one)
+    .map((relative) => view.meetings.get(relative.id) ?? relative)
     .sort((x, y) => (view.order.get(x.id) ?? 0) - (view.order.get(y.id) ?? 0))
   const holds = roomHolds(all, room ? [room] : [], view.peopleOf).filter((hold) => hold.roomId === meeting.roomId)
   return { claims: holds.map((hold) => claimOf(hold, view)), ids: new Set(all.map(({ id }) => id)) }
@@ -61,20 +61,21 @@ export function roomSide(meeting: Timed, look: Lookup, view: Prepared): Finding[
     outsideTitle: null,
     tentative: false,
   }
-  const mine = kin?.claims.find((claim) => holds(claim, id)) ?? alone
+  const ownClaim = kin?.claims.find((claim) => holds(claim, id)) ?? alone
   const found: Finding[] = []
   const against = (other: Claim): void => {
-    if (other !== mine && other.from < mine.to && mine.from < other.to) found.push(clash(mine, other, view))
+    if (other !== ownClaim && other.from < ownClaim.to && ownClaim.from < other.to)
+      found.push(clash(ownClaim, other, view))
   }
   if (line) {
-    const end = firstFrom((at) => line.from[at] as number, 0, line.from.length, mine.to)
-    for (let at = end - 1; at >= 0 && (line.reach[at] as number) > mine.from; at -= 1) {
+    const end = firstFrom((at) => line.from[at] as number, 0, line.from.length, ownClaim.to)
+    for (let at = end - 1; at >= 0 && (line.reach[at] as number) > ownClaim.from; at -= 1) {
       const other = line.claims[at] as Claim
       const own = other.outsideTitle === null
       if (!own || !other.members.some((member) => member.id === id || kin?.ids.has(member.id))) against(other)
     }
   }
   for (const other of kin?.claims ?? []) against(other)
-  if (mine.members.length > 1) found.push(...insideClaim(mine, view))
+  if (ownClaim.members.length > 1) found.push(...insideClaim(ownClaim, view))
   return found.filter((finding) => finding.a === id || finding.b === id)
 }

@@ -26,7 +26,9 @@ function belowAfterAbove(meetings: readonly MeetingPlan[]): OrderPair[] {
     const parent = tree
       .ancestorsOf(child.id)
       .map((id) => byId.get(id))
-      .find((one) => one !== undefined && !one.cancelled && (hasTime(one) || one.minutes != null))
+      .find(
+        (ancestor) => ancestor !== undefined && !ancestor.cancelled && (hasTime(ancestor) || ancestor.minutes != null),
+      )
     if (!parent) return []
     if (hasTime(child) && hasTime(parent) && child.from < parent.to) return []
     return [{ before: parent.id, after: child.id, minutes: 0, days: 0 }]
@@ -55,8 +57,8 @@ function asItStands(meetings: readonly MeetingPlan[]): OrderPair[] {
   const line = sorted.filter((meeting) => ["opens", "line"].includes(kindRules(meeting.kind).order))
   const pairs = line.slice(1).map((meeting, index) => pair(line[index] as Timed, meeting))
   for (const debate of sorted.filter((meeting) => kindRules(meeting.kind).order === "debates")) {
-    const heard = line.findLast((one) => one.to <= debate.from)
-    const decides = line.find((one) => one.from >= debate.to)
+    const heard = line.findLast((plenary) => plenary.to <= debate.from)
+    const decides = line.find((plenary) => plenary.from >= debate.to)
     if (heard) pairs.push(pair(heard, debate))
     if (decides) pairs.push(pair(debate, decides))
   }
@@ -81,13 +83,13 @@ export function orderPairs({ meetings, settings }: ConflictPlan, keepOrder: bool
     ...(keepOrder ? asItStands(meetings) : []),
   ]
   const pairs = new Map<string, OrderPair>()
-  for (const one of all) {
-    const key = `${one.before} ${one.after}`
+  for (const pair of all) {
+    const key = `${pair.before} ${pair.after}`
     const known = pairs.get(key)
     pairs.set(key, {
-      ...one,
-      minutes: Math.max(one.minutes, known?.minutes ?? 0),
-      days: Math.max(one.days, known?.days ?? 0),
+      ...pair,
+      minutes: Math.max(pair.minutes, known?.minutes ?? 0),
+      days: Math.max(pair.days, known?.days ?? 0),
     })
   }
   return [...pairs.values()]

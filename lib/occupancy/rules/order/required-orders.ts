@@ -21,7 +21,7 @@ const scheduled = (meeting: MeetingPlan): boolean => !meeting.cancelled && meeti
 
 const earliest = (meetings: readonly MeetingPlan[]): MeetingPlan | undefined =>
   meetings.reduce<MeetingPlan | undefined>(
-    (first, one) => (first === undefined || (one.from as number) < (first.from as number) ? one : first),
+    (first, meeting) => (first === undefined || (meeting.from as number) < (first.from as number) ? meeting : first),
     undefined,
   )
 

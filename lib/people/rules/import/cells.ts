@@ -84,8 +84,8 @@ export function readName(cell: Cell | undefined, complain: Complain): ReadName {
   const ethnicity = parts.find((part) => /^.{1,5}族$/u.test(part)) ?? ""
   const others = parts.filter((part) => !["男", "女", ethnicity].includes(part))
   const rest = phrases(others, "zh-CN")
-  const told = title === "先生" ? "MALE" : title === "女士" ? "FEMALE" : null
-  return { name: name.slice(0, NAME_LIMIT), sex: sex ?? told, ethnicity, annotation: rest, post }
+  const sexOfTitle = title === "先生" ? "MALE" : title === "女士" ? "FEMALE" : null
+  return { name: name.slice(0, NAME_LIMIT), sex: sex ?? sexOfTitle, ethnicity, annotation: rest, post }
 }
 
 const SEX_WORDS: Readonly<Record<string, Sex>> = {

@@ -165,11 +165,11 @@ export function planImport(
   const used = new Set([...plan.create, ...plan.update].map(({ row }) => row.values.groupName))
   plan.newGroups = newGroups.filter((group) => used.has(group.name))
   const spoken = new Set(parsed.map((row) => row.values.category))
-  const here = new Set([...matched.values()].map((person) => person.id))
+  const matchedIds = new Set([...matched.values()].map((person) => person.id))
   // A person whose row has an error is not missing.
   const failedNames = new Set(parsed.filter((row) => hasErrors(row.problems)).map((row) => row.values.name))
   plan.missing = situation.existing.filter(
-    (person) => spoken.has(person.category) && !here.has(person.id) && !failedNames.has(person.name),
+    (person) => spoken.has(person.category) && !matchedIds.has(person.id) && !failedNames.has(person.name),
   )
   return plan
 }

@@ -45,7 +45,7 @@ function inGroups(records: readonly SheetRecord[], ofSheet: string | null): Shee
  * member, and every delegation stands once.
  */
 function isMerged(people: readonly SheetRecord[], field: Merged): boolean {
-  const named = people.map((one) => textIn(one, field)).filter((name) => name !== "")
+  const named = people.map((person) => textIn(person, field)).filter((name) => name !== "")
   const [first] = people
   const once = new Set(named).size === named.length
   return (
@@ -57,7 +57,7 @@ function isMerged(people: readonly SheetRecord[], field: Merged): boolean {
 function withMerged(people: readonly SheetRecord[]): Pick<SheetPeople, "people" | "filledDown"> {
   const fields = MERGED.filter((field) => isMerged(people, field))
   const above: Record<string, Cell> = {}
-  const blank = people.filter((one) => fields.some((field) => textIn(one, field) === "")).length
+  const blank = people.filter((person) => fields.some((field) => textIn(person, field) === "")).length
   const filled = people.map((record) => {
     for (const field of fields) if (textIn(record, field) !== "") above[field] = record.cells[field] ?? null
     return { ...record, cells: { ...record.cells, ...above } }
@@ -78,9 +78,9 @@ export function recordsIn(tables: readonly Table[], choice: SheetChoice): SheetP
     return { people: [], remarks: [], filledDown: 0, sheetGroup: null }
   const records = readRows(table.rows, choice.headerRow, choice.mapping, PEOPLE_FIELDS, true)
   const byColumn = "groupName" in choice.mapping
-  const isGroup = (one: SheetRecord): boolean => groupLine(one) !== null
-  const remarks = records.filter((one) => (isAside(one) && !isGroup(one)) || (byColumn && isGroup(one)))
-  const rest = records.filter((one) => !remarks.includes(one))
+  const isGroup = (record: SheetRecord): boolean => groupLine(record) !== null
+  const remarks = records.filter((record) => (isAside(record) && !isGroup(record)) || (byColumn && isGroup(record)))
+  const rest = records.filter((record) => !remarks.includes(record))
   const named = GROUP_NAME.test(table.sheet.trim()) ? table.sheet.trim() : null
   const sheetGroup = byColumn || records.some(isGroup) ? null : named
   return { ...withMerged(byColumn ? rest : inGroups(rest, sheetGroup)), remarks, sheetGroup }

@@ -17,9 +17,9 @@ export function checkAround(plan: PlanToCheck, room: TableRoom, sitting: readonl
   const atHead = front.length > 0 ? front : behind.filter(({ as }) => as === "standing")
   const place = new Map(atHead.map(({ person }, index) => [person.id, index]))
   const headIds = new Set(room.head.seats.map(({ seat }) => seat.id))
-  const here = sitting.filter(({ person }) => place.has(person.id))
-  if (here.length === 0 || here.some(({ seat }) => !headIds.has(seat.id))) return away(here, headIds)
-  const ranked = [...here].sort((a, b) => (place.get(a.person.id) ?? 0) - (place.get(b.person.id) ?? 0))
+  const ranking = sitting.filter(({ person }) => place.has(person.id))
+  if (ranking.length === 0 || ranking.some(({ seat }) => !headIds.has(seat.id))) return away(ranking, headIds)
+  const ranked = [...ranking].sort((a, b) => (place.get(a.person.id) ?? 0) - (place.get(b.person.id) ?? 0))
   const seats = headSeats(room, ranked.length)
   return rostrumFinding(
     ranked.filter(({ seat }, index) => seats[index]?.id !== seat.id),
@@ -28,8 +28,8 @@ export function checkAround(plan: PlanToCheck, room: TableRoom, sitting: readonl
 }
 
 /** People who belong at the head and sit elsewhere. */
-const away = (here: readonly SeatedPerson[], headIds: ReadonlySet<string>): SeatingFinding[] =>
+const away = (seated: readonly SeatedPerson[], headIds: ReadonlySet<string>): SeatingFinding[] =>
   rostrumFinding(
-    here.filter(({ seat }) => !headIds.has(seat.id)),
+    seated.filter(({ seat }) => !headIds.has(seat.id)),
     "no",
   )

@@ -23,13 +23,13 @@ export function seatAround(
   const ids = new Set(people.map((person) => person.id))
   const { front, behind } = stagePeople(input, rank)
   const members = [...front, ...behind].filter(({ person }) => ids.has(person.id))
-  const atHead = front.length > 0 ? members.filter((one) => front.includes(one)) : members.filter(isStanding)
+  const atHead = front.length > 0 ? members.filter((member) => front.includes(member)) : members.filter(isStanding)
   const head = headSeats(room, atHead.length)
   const seatedAtHead = atHead.slice(0, head.length)
-  const given = seatedAtHead.map((one, index) => headGiven(one, index, head))
+  const given = seatedAtHead.map((member, index) => headGiven(member, index, head))
 
   const taken = new Set(head.map((seat) => seat.id))
-  const others = members.filter((one) => !seatedAtHead.includes(one)).map(({ person }) => person)
+  const others = members.filter((member) => !seatedAtHead.includes(member)).map(({ person }) => person)
   const byStrokes = input.settings.behindOrder === "stroke"
   if (byStrokes) others.sort((a, b) => (rank.get(a.id) ?? 0) - (rank.get(b.id) ?? 0))
   const known = new Set(members.map(({ person }) => person.id))

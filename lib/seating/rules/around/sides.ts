@@ -22,7 +22,7 @@ export function tableRoom(geometry: HallGeometry, usable: (seat: Seat) => boolea
   const area = geometry.tables.find((table) => table.shape === "long")?.area
   const own = geometry.seats.filter((seat) => seat.area === area && usable(seat))
   const sides = new Map<number, Side>()
-  for (const seat of own.filter((one) => one.table !== undefined)) {
+  for (const seat of own.filter((candidate) => candidate.table !== undefined)) {
     const angle = seat.angle ?? 0
     const side = sides.get(angle) ?? { angle, seats: [] }
     side.seats.push({ seat, along: alongLeftHand(seat.x, seat.y, angle) })
@@ -31,7 +31,7 @@ export function tableRoom(geometry: HallGeometry, usable: (seat: Seat) => boolea
   const all = [...sides.values()]
   for (const side of all) side.seats.sort((a, b) => a.along - b.along)
   const head = headSide(all, geometry, area)
-  return head && { head, sides: all, behind: own.filter((one) => one.table === undefined) }
+  return head && { head, sides: all, behind: own.filter((seat) => seat.table === undefined) }
 }
 
 function headSide(sides: readonly Side[], geometry: HallGeometry, area: string | undefined): Side | null {
@@ -84,6 +84,6 @@ export function fromTheHead(room: TableRoom, seats: readonly Seat[], walk: "alte
   if (walk === "round") return [...leftSide, ...rightSide.reverse()].map(({ seat }) => seat)
   const turns: Seat[] = []
   for (let at = 0; at < Math.max(leftSide.length, rightSide.length); at++)
-    for (const one of [leftSide[at], rightSide[at]]) if (one) turns.push(one.seat)
+    for (const place of [leftSide[at], rightSide[at]]) if (place) turns.push(place.seat)
   return turns
 }

@@ -11,7 +11,7 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
   if (without.length === 0) return
   const { participants, geometry } = plan.input
   const { placeOf } = slotMap(geometry)
-  const person = new Map(participants.map((one) => [one.id, one]))
+  const person = new Map(participants.map((participant) => [participant.id, participant]))
   const taken = new Set([...at.values(), ...[...plan.holds, ...plan.reserves].map((kept) => kept.seatId)])
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
   for (const id of without) {
@@ -23,7 +23,10 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
       return seat && together ? [seat] : []
     })
     const distance = (seat: Seat): number =>
-      near.reduce((least, one) => Math.min(least, Math.hypot(one.x - seat.x, one.y - seat.y)), Number.MAX_SAFE_INTEGER)
+      near.reduce(
+        (least, other) => Math.min(least, Math.hypot(other.x - seat.x, other.y - seat.y)),
+        Number.MAX_SAFE_INTEGER,
+      )
     const [best] = free.map((seat) => ({ seat, far: distance(seat) })).sort((a, b) => a.far - b.far)
     if (!best) return
     at.set(id, best.seat.id)

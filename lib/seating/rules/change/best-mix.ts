@@ -27,7 +27,7 @@ export function bestMix(solvable: readonly Solvable[], judge: (mix: readonly Sol
     for (const method of LOCAL) {
       const way = method === first.method || (method === "reseat" && !line.rostrum) ? null : ways(method)
       if (!way || way.errors > first.errors) continue
-      const other = { way, judged: judge(mix.map((one, at) => (at === index ? { line, way } : one))) }
+      const other = { way, judged: judge(mix.map((choice, at) => (at === index ? { line, way } : choice))) }
       if (better(other, best)) best = other
     }
     mix[index] = { line, way: best.way }

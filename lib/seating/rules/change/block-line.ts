@@ -44,10 +44,10 @@ export function blockLine(ground: LineGround, key: string, waiting: readonly str
  * be disconnected.
  */
 function mustBeFull({ slots }: LineGround, runs: readonly Run[], index: number): boolean {
-  const here = runs[index]?.slots ?? []
+  const run = runs[index]?.slots ?? []
   const next = runs[index + 1]?.slots ?? []
-  const front = here.some((seatId) => slots.seatOf.get(seatId)?.rowIndex === 0)
-  return front || (index === runs.length - 2 && next.length < here.length)
+  const front = run.some((seatId) => slots.seatOf.get(seatId)?.rowIndex === 0)
+  return front || (index === runs.length - 2 && next.length < run.length)
 }
 
 const isDelegation = (key: string): boolean => key.startsWith("delegation/")
@@ -95,6 +95,6 @@ function listed({ plan }: LineGround, key: string, people: readonly Participant[
   const rank = strokeRanks(people, customs)
   const named = [...people].sort((a, b) => (rank.get(a.id) ?? 0) - (rank.get(b.id) ?? 0))
   const heads = settings.headsInFront ? named.filter(isHead) : []
-  const others = named.filter((one) => !heads.includes(one))
+  const others = named.filter((member) => !heads.includes(member))
   return [...heads, ...movedOn(others, turn ? memberShift(others.length, turn) : 0)].map(({ id }) => id)
 }

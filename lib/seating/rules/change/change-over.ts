@@ -36,10 +36,10 @@ export function changeOver(
   after: readonly SeatTaken[],
   geometry: HallGeometry,
 ): ChangeOver {
-  const was = new Map(before.map((one) => [one.participationId, one.seatId]))
-  const is = new Map(after.map((one) => [one.participationId, one.seatId]))
-  const satBefore = new Map(before.map((one) => [one.seatId, one.participationId]))
-  const sitsAfter = new Map(after.map((one) => [one.seatId, one.participationId]))
+  const was = new Map(before.map((seat) => [seat.participationId, seat.seatId]))
+  const is = new Map(after.map((seat) => [seat.participationId, seat.seatId]))
+  const satBefore = new Map(before.map((seat) => [seat.seatId, seat.participationId]))
+  const sitsAfter = new Map(after.map((seat) => [seat.seatId, seat.participationId]))
   const area = new Map(geometry.seats.map((seat) => [seat.id, seat.area]))
   const touched = [...new Set([...satBefore.keys(), ...sitsAfter.keys()])]
   const changed = touched.filter((seatId) => satBefore.get(seatId) !== sitsAfter.get(seatId))

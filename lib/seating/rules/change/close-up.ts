@@ -14,8 +14,8 @@ export function closeUp(line: Line): Placed | null {
     const slots = line.runs[run]?.slots ?? []
     let moved = 0
     for (let index = 0; index < count; index++) {
-      const here = line.at.get(line.order[before + index] ?? "")
-      if (here !== undefined && here !== slots[from + index]) moved++
+      const current = line.at.get(line.order[before + index] ?? "")
+      if (current !== undefined && current !== slots[from + index]) moved++
     }
     return moved
   }
@@ -51,8 +51,8 @@ export function fillHoles(line: Pick<Line, "order" | "at">, wanted: readonly str
   const seats = new Set(wanted)
   const placed = new Map<string, string>()
   for (const id of line.order) {
-    const here = line.at.get(id)
-    if (here !== undefined && seats.has(here)) placed.set(id, here)
+    const current = line.at.get(id)
+    if (current !== undefined && seats.has(current)) placed.set(id, current)
   }
   const taken = new Set(placed.values())
   const holes = wanted.filter((seatId) => !taken.has(seatId))
@@ -77,14 +77,14 @@ export function leaveGap(line: Line): Placed {
   const free = new Set(slots.filter((seatId) => ![...placed.values()].includes(seatId)))
   let wish = 0
   for (const id of line.order) {
-    const here = placed.get(id)
-    if (here !== undefined) {
-      wish = place.get(here) ?? wish
+    const current = placed.get(id)
+    if (current !== undefined) {
+      wish = place.get(current) ?? wish
       continue
     }
     let nearest: string | null = null
     for (const seatId of free) {
-      const way = (one: string): number => Math.abs((place.get(one) ?? 0) - wish)
+      const way = (slot: string): number => Math.abs((place.get(slot) ?? 0) - wish)
       if (nearest === null || way(seatId) < way(nearest)) nearest = seatId
     }
     if (nearest === null) continue

@@ -32,16 +32,20 @@ export function judgeOf(plan: SortedOut, concerned: ReadonlySet<string>, asked: 
   const inFront = new Set<string>()
   for (const seat of input.geometry.seats) if (seat.area === "stage" || seat.rowIndex === 0) inFront.add(seat.id)
   const groups = new Set<string>()
-  for (const one of input.participants) if (one.groupId !== null && concerned.has(one.id)) groups.add(one.groupId)
-  const affected = (one: Participant): boolean => one.groupId !== null && groups.has(one.groupId)
+  for (const participant of input.participants)
+    if (participant.groupId !== null && concerned.has(participant.id)) groups.add(participant.groupId)
+  const affected = (participant: Participant): boolean =>
+    participant.groupId !== null && groups.has(participant.groupId)
   const looked = new Set<string>()
-  for (const one of input.participants) {
-    const front = one.presidiumDuty !== "" || inFront.has(plan.was.get(one.id) ?? "")
-    if (front || affected(one) || concerned.has(one.id)) looked.add(one.id)
+  for (const participant of input.participants) {
+    const front = participant.presidiumDuty !== "" || inFront.has(plan.was.get(participant.id) ?? "")
+    if (front || affected(participant) || concerned.has(participant.id)) looked.add(participant.id)
   }
   // People of other delegations are included only for the front row, so their delegations cannot be judged.
   const peopleOf = ({ participants }: ChangeInput): Participant[] =>
-    participants.filter(({ id }) => looked.has(id)).map((one) => (affected(one) ? one : { ...one, groupId: null }))
+    participants
+      .filter(({ id }) => looked.has(id))
+      .map((participant) => (affected(participant) ? participant : { ...participant, groupId: null }))
   const participants = peopleOf(input)
   const partOf = (whole: ChangeInput): ChangeInput => ({
     ...whole,
@@ -52,18 +56,18 @@ export function judgeOf(plan: SortedOut, concerned: ReadonlySet<string>, asked: 
   const nameRank = deputyRanks({ participants, customs: input.customs })
   const after = { ...partOf(input), nameRank }
   const before = findings(plan.before, { ...partOf(plan.before), nameRank }, plan.before, asked)
-  const known = new Map(before.map((one) => [keyOf(one), weight(one)]))
+  const known = new Map(before.map((finding) => [keyOf(finding), weight(finding)]))
   const askedNow = askedOf(input, input.constraints ?? [])
   return (seats, holds, reserves) => {
     const found = findings(input, after, { seats, holds, reserves }, askedNow)
-    const worse = found.filter((one) => weight(one) > (known.get(keyOf(one)) ?? 0))
-    const errors = worse.filter((one) => blocksPublishing(one) || one.code === "without_seat").length
+    const worse = found.filter((finding) => weight(finding) > (known.get(keyOf(finding)) ?? 0))
+    const errors = worse.filter((finding) => blocksPublishing(finding) || finding.code === "without_seat").length
     return {
       errors,
       warnings: worse.length - errors,
-      codes: [...new Set(worse.map((one) => one.code))],
-      people: new Set(worse.flatMap((one) => one.participationIds)),
-      seats: new Set(worse.flatMap((one) => one.seatIds)),
+      codes: [...new Set(worse.map((finding) => finding.code))],
+      people: new Set(worse.flatMap((finding) => finding.participationIds)),
+      seats: new Set(worse.flatMap((finding) => finding.seatIds)),
     }
   }
 }
@@ -80,7 +84,7 @@ function findings(
 ): SeatingFinding[] {
   const constraints = whole.constraints ?? []
   const looked = new Set(part.participants.map(({ id }) => id))
-  const own = seats.filter((one) => looked.has(one.participationId))
+  const own = seats.filter((seat) => looked.has(seat.participationId))
   const found = checkSeating({ ...part, constraints: [], seats: own, holds, reserves })
   if (constraints.length === 0) return found
   const plan = { ...whole, seats, holds, reserves }

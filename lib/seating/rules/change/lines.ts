@@ -79,9 +79,9 @@ function keyOfWaiting({ person, precedence, members, vacated, slots, plan }: Lin
 function groundOf(plan: SortedOut, asked: Asked): LineGround {
   const { input, at, was, broken } = plan
   const slots = slotMap(input.geometry)
-  const person = new Map(input.participants.map((one) => [one.id, one]))
+  const person = new Map(input.participants.map((participant) => [participant.id, participant]))
   const escorted = new Set(plan.holds.map((hold) => hold.forParticipationId))
-  const stays = new Set([...input.locked.map((one) => one.participationId), ...excusedFromOrder(asked)])
+  const stays = new Set([...input.locked.map((lock) => lock.participationId), ...excusedFromOrder(asked)])
   const members = new Map<string, string[]>()
   const put = (into: Map<string, string[]>, key: string, value: string): void => {
     const list = into.get(key)
@@ -89,11 +89,11 @@ function groundOf(plan: SortedOut, asked: Asked): LineGround {
     else into.set(key, [value])
   }
   for (const [id, seatId] of at) {
-    const one = person.get(id)
+    const participant = person.get(id)
     const seat = slots.seatOf.get(seatId)
-    put(members, keyOf(one, seat), id)
+    put(members, keyOf(participant, seat), id)
     const onStage = seat?.area === "stage"
-    if (!onStage && one && fixed(one, input.settings.headsInFront)) stays.add(id)
+    if (!onStage && participant && fixed(participant, input.settings.headsInFront)) stays.add(id)
     if (!onStage && (escorted.has(id) || was.get(id) !== seatId)) stays.add(id)
     if (broken.has(seatId)) stays.delete(id)
   }
@@ -104,8 +104,8 @@ function groundOf(plan: SortedOut, asked: Asked): LineGround {
     put(vacated, keyOf(person.get(owner), slots.seatOf.get(seatId)), seatId)
   }
   for (const [id, seatId] of was) lose(id, seatId)
-  const held = new Set([...plan.holds, ...plan.reserves].map((kept) => kept.seatId))
-  for (const hold of plan.before.holds) if (!held.has(hold.seatId)) lose(hold.forParticipationId, hold.seatId)
+  const heldSeats = new Set([...plan.holds, ...plan.reserves].map((kept) => kept.seatId))
+  for (const hold of plan.before.holds) if (!heldSeats.has(hold.seatId)) lose(hold.forParticipationId, hold.seatId)
   const left = new Set([...vacated.values()].flat())
   const spare = new Set<string>()
   return {
@@ -118,7 +118,7 @@ function groundOf(plan: SortedOut, asked: Asked): LineGround {
     vacated,
     members,
     isFree: (seat) =>
-      !(seat.blocked || seat.accessible || taken.has(seat.id) || held.has(seat.id)) &&
+      !(seat.blocked || seat.accessible || taken.has(seat.id) || heldSeats.has(seat.id)) &&
       !(left.has(seat.id) || spare.has(seat.id)),
     takeSpare: (seatIds) => {
       for (const seatId of seatIds) spare.add(seatId)

@@ -117,14 +117,14 @@ const seatsOf = (at: ReadonlyMap<string, string>): SeatTaken[] =>
 
 function reservesLeft(reserves: readonly SeatReserve[], seats: readonly SeatTaken[]): readonly SeatReserve[] {
   if (reserves.length === 0) return reserves
-  const taken = new Set(seats.map((one) => one.seatId))
-  return reserves.filter((one) => !taken.has(one.seatId))
+  const taken = new Set(seats.map((seat) => seat.seatId))
+  return reserves.filter((reserve) => !taken.has(reserve.seatId))
 }
 
 /** 重排: the engine seats everybody again who is not locked. */
 function wholeReseat(plan: SortedOut, lines: readonly Line[], judge: Judge): WorkedProposal {
   const result = seatHall(plan.input)
-  const at = new Map(plan.input.locked.map((one) => [one.participationId, one.seatId]))
+  const at = new Map(plan.input.locked.map((lock) => [lock.participationId, lock.seatId]))
   for (const { participationId, seatId } of result.assignments) at.set(participationId, seatId)
   const areas = lines.map(({ head, at: sat }): AreaChange => {
     const moved = [...sat].filter(([id, seatId]) => at.get(id) !== seatId).length

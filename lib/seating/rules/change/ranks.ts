@@ -7,7 +7,7 @@ import type { SeatChange } from "../../schema/change"
  */
 export function changedRanks(people: readonly Participant[], changes: SeatChange["ranks"]): Map<string, number> {
   if (changes.length === 0) return new Map()
-  const rank = new Map(people.flatMap(({ id, rank: one }) => (one === null ? [] : [[id, one] as const])))
+  const rank = new Map(people.flatMap(({ id, rank: given }) => (given === null ? [] : [[id, given] as const])))
   const known = new Set(people.map(({ id }) => id))
   for (const { participationId: id, rank: to } of changes) {
     if (!known.has(id)) continue

@@ -42,7 +42,7 @@ export function rostrumLine(ground: LineGround, key: string, waiting: readonly s
     .sort((a, b) => a.x - b.x)
   const place = (id: string): number => precedence.place.get(id) ?? -1
   const sitting = ground.members.get(key) ?? []
-  const lockedIds = new Set(plan.input.locked.map((one) => one.participationId))
+  const lockedIds = new Set(plan.input.locked.map((lock) => lock.participationId))
   const ranked = sitting.filter((id) => place(id) >= 0)
   const members = [...ranked, ...waiting].sort((a, b) => place(a) - place(b))
   const locked = new Map(ranked.flatMap((id) => (lockedIds.has(id) ? [[id, plan.at.get(id) ?? ""] as const] : [])))

@@ -59,19 +59,19 @@ export function runsOf(
 ): { runs: Run[]; full: boolean[] } {
   const known = block.flatMap((seatId) => slots.placeOf.get(seatId) ?? [])
   const middle = middleOf(known)
-  const areas = [...new Set(known.map((one) => one.area))].sort((a, b) => a - b)
+  const areas = [...new Set(known.map((seat) => seat.area))].sort((a, b) => a - b)
   const by = byColumns(order) ? "column" : "row"
   const cut = areas.flatMap((area) => {
     const runs: SlotPlace[][] = []
-    const here = fillingSequence(
-      known.filter((one) => one.area === area),
+    const sequence = fillingSequence(
+      known.filter((seat) => seat.area === area),
       order,
       middle,
     )
-    for (const one of turn ? inBands(here, turn) : here) {
+    for (const seat of turn ? inBands(sequence, turn) : sequence) {
       const run = runs.at(-1)
-      if (run && run[0]?.[by] === one[by]) run.push(one)
-      else runs.push([one])
+      if (run && run[0]?.[by] === seat[by]) run.push(seat)
+      else runs.push([seat])
     }
     return runs
   })

@@ -33,13 +33,13 @@ export type SortedOut = {
 
 /** People who do not come any more. */
 export const outOf = ({ absent, substitutes }: SeatChange): ReadonlySet<string> =>
-  new Set([...absent, ...substitutes.map((one) => one.out)])
+  new Set([...absent, ...substitutes.map((substitute) => substitute.out)])
 
 /** Checks a change. Impossible parts are reported as problems and ignored; the rest is applied. */
 export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
-  const person = new Map(plan.participants.map((one) => [one.id, one]))
+  const person = new Map(plan.participants.map((participant) => [participant.id, participant]))
   const attending = new Set(plan.attendIds)
-  const was = new Map(plan.seats.map((one) => [one.participationId, one.seatId]))
+  const was = new Map(plan.seats.map((seat) => [seat.participationId, seat.seatId]))
   const at = new Map(was)
   const problems: ChangeProblem[] = []
   const waiting: string[] = []
@@ -90,7 +90,7 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   const input = changedInput(plan, out, ranks, broken)
   const holds = plan.holds.filter((hold) => at.has(hold.forParticipationId) && !broken.has(hold.seatId))
   const reserves = (plan.reserves ?? []).filter((kept) => !broken.has(kept.seatId))
-  const reranked = new Set(asked.map((one) => one.participationId))
+  const reranked = new Set(asked.map((request) => request.participationId))
   return { before: plan, input, was, at, waiting, reranked, ranks, broken, out, holds, reserves, problems }
 }
 
@@ -108,8 +108,10 @@ function changedInput(
     participants:
       ranks.size === 0
         ? participants
-        : participants.map((one) => (ranks.has(one.id) ? { ...one, rank: ranks.get(one.id) ?? null } : one)),
+        : participants.map((participant) =>
+            ranks.has(participant.id) ? { ...participant, rank: ranks.get(participant.id) ?? null } : participant,
+          ),
     geometry: broken.size === 0 ? geometry : { ...geometry, seats },
-    locked: plan.locked.filter((one) => !out.has(one.participationId) && !broken.has(one.seatId)),
+    locked: plan.locked.filter((lock) => !out.has(lock.participationId) && !broken.has(lock.seatId)),
   }
 }

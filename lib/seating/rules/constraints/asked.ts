@@ -11,7 +11,7 @@ import { type Company, type CompanyAsk, companyOf } from "./who-where"
 export type Asked = { constraints: readonly Constraint[]; company: Company; rules: readonly SeatRule[] }
 
 export function askedOf(meeting: CompanyAsk & { geometry: HallGeometry }, constraints: readonly Constraint[]): Asked {
-  const active = constraints.filter((one) => one.active)
+  const active = constraints.filter((constraint) => constraint.active)
   const company = companyOf(meeting)
   return { constraints: active, company, rules: seatRulesOf(active, hallIndex(meeting.geometry), company) }
 }

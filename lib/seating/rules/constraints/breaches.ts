@@ -66,19 +66,19 @@ export function isLone({ index, takenBy, kept, company }: Sitting, seat: number)
 /** 相邻: the people outside the largest group of adjacent seats (or the fullest table). */
 export function notTogether({ index, seatOf }: Sitting, ids: readonly string[]): Breach {
   const seated = ids.filter((id) => seatOf.has(id))
-  const here = new Map(seated.map((id) => [seatOf.get(id) as number, id]))
+  const personAt = new Map(seated.map((id) => [seatOf.get(id) as number, id]))
   let most: string[] = []
   const tables = new Map<string, string[]>()
-  for (const [seat, id] of [...here].sort((a, b) => a[0] - b[0])) {
+  for (const [seat, id] of [...personAt].sort((a, b) => a[0] - b[0])) {
     const table = index.seats[seat]?.table
     if (table !== undefined) {
       const group = tables.get(table) ?? []
       group.push(id)
       tables.set(table, group)
       if (group.length > most.length) most = group
-    } else if (!here.has(index.left[seat] as number)) {
+    } else if (!personAt.has(index.left[seat] as number)) {
       const run: string[] = []
-      for (let at = seat; here.has(at); at = index.right[at] as number) run.push(here.get(at) as string)
+      for (let at = seat; personAt.has(at); at = index.right[at] as number) run.push(personAt.get(at) as string)
       if (run.length > most.length) most = run
     }
   }

@@ -46,5 +46,5 @@ export function defaultConstraints({ geometry, speakerIds = [] }: DefaultsAsk): 
       ? [{ id: "speakersAisle", kind: "near", who: { traits: ["speaker"] }, target: "aisle", weight: 50 }]
       : []),
   ]
-  return list.map((one) => constraint.parse(one))
+  return list.map((written) => constraint.parse(written))
 }

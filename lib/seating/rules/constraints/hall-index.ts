@@ -32,24 +32,24 @@ export function hallIndex(geometry: HallGeometry): HallIndex {
     const first = seats[row[0] as number] as Seat
     const behind = byArea.get(first.area)?.[first.rowIndex + 1] ?? []
     let from = 0
-    for (const [place, here] of row.entries()) {
-      const seat = seats[here] as Seat
+    for (const [place, number] of row.entries()) {
+      const seat = seats[number] as Seat
       const next = row[place + 1]
       if (next !== undefined) {
-        around[here]?.push(next)
-        around[next]?.push(here)
+        around[number]?.push(next)
+        around[next]?.push(number)
         const beside = seats[next] as Seat
         if (beside.block === seat.block && beside.seatIndex === seat.seatIndex + 1) {
-          right[here] = next
-          left[next] = here
+          right[number] = next
+          left[next] = number
         }
       }
       while (from < behind.length && (seats[behind[from] as number] as Seat).x <= seat.x - OVERLAP) from++
       for (let other = from; other < behind.length; other++) {
         const below = behind[other] as number
         if ((seats[below] as Seat).x >= seat.x + OVERLAP) break
-        around[here]?.push(below)
-        around[below]?.push(here)
+        around[number]?.push(below)
+        around[below]?.push(number)
       }
     }
   }

@@ -26,21 +26,21 @@ export function brokenByMove(sitting: Sitting, requirements: Requirements, moves
   const { at, left, right } = sitting.index
   const seats = [...new Set(moves.flatMap(({ from, to }) => [from, to]))].flatMap((id) => {
     const seat = at.get(id ?? "")
-    return seat === undefined ? [] : [left[seat] as number, seat, right[seat] as number].filter((one) => one >= 0)
+    return seat === undefined ? [] : [left[seat] as number, seat, right[seat] as number].filter((number) => number >= 0)
   })
-  const here = [...new Set(seats)]
+  const touched = [...new Set(seats)]
   return asked.filter(({ constraint }) => {
-    const before = costNear(constraint, sitting, requirements, people, here)
-    return costNear(constraint, after, requirements, people, here) > before
+    const before = costNear(constraint, sitting, requirements, people, touched)
+    return costNear(constraint, after, requirements, people, touched) > before
   })
 }
 
 /** The requirements that apply to one person, in list order, and whether they are fulfilled. */
 export function bindingsOf(sitting: Sitting, requirements: Requirements, id: string): Binding[] {
   const seated = sitting.seatOf.has(id)
-  return active(requirements).flatMap((one) => {
-    if (!binds(one.constraint, requirements, id)) return []
-    return [{ ...one, holds: seated ? !brokenFor(one.constraint, sitting, requirements, id) : null }]
+  return active(requirements).flatMap((requirement) => {
+    if (!binds(requirement.constraint, requirements, id)) return []
+    return [{ ...requirement, holds: seated ? !brokenFor(requirement.constraint, sitting, requirements, id) : null }]
   })
 }
 

@@ -12,9 +12,9 @@ type Judge<K extends ConstraintKind> = (
 ) => Breach
 
 const sum = (breaches: readonly Breach[]): Breach => ({
-  cost: breaches.reduce((total, one) => total + one.cost, 0),
-  people: breaches.flatMap((one) => one.people),
-  seats: breaches.flatMap((one) => one.seats),
+  cost: breaches.reduce((total, breach) => total + breach.cost, 0),
+  people: breaches.flatMap((breach) => breach.people),
+  seats: breaches.flatMap((breach) => breach.seats),
 })
 
 /** People on a seat that their rule does not allow. */
@@ -89,7 +89,7 @@ export function judgePlaced(
   constraints: readonly Constraint[],
   seatRules: readonly SeatRule[],
 ): ConstraintVerdict[] {
-  const active = constraints.filter((one) => one.active)
+  const active = constraints.filter((constraint) => constraint.active)
   const rules = rulesBy(seatRules)
   return active.map((constraint) => {
     const judge = KINDS[constraint.kind] as Judge<ConstraintKind>

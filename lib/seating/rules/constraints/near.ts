@@ -46,7 +46,9 @@ function toAisle({ seats, left, right }: HallIndex, from: number): number {
 type Place = { x: number; y: number; area: string | null }
 
 function placesOf(geometry: HallGeometry, target: NearTarget): Place[] {
-  const fixtures = geometry.fixtures.filter((one) => one.kind === target).map((one) => ({ ...one, area: null }))
+  const fixtures = geometry.fixtures
+    .filter((fixture) => fixture.kind === target)
+    .map((fixture) => ({ ...fixture, area: null }))
   if (target === "door") return [...geometry.doors]
   return target === "lectern" && geometry.lectern ? [{ ...geometry.lectern, area: null }, ...fixtures] : fixtures
 }

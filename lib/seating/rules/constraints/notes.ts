@@ -38,24 +38,27 @@ function lost({ geometry, participants, constraints = [] }: SeatHallInput): Seat
   const areas = once(() => new Set(geometry.seats.map(({ area }) => area)))
   const tables = once(() => new Set(geometry.tables.map(({ id }) => id)))
   const missing = (asked: readonly string[], there: () => ReadonlySet<string>): number =>
-    asked.length === 0 ? 0 : asked.filter((one) => !there().has(one)).length
-  return constraints.flatMap((one, index): SeatingNote[] => {
-    if (!one.active) return []
+    asked.length === 0 ? 0 : asked.filter((id) => !there().has(id)).length
+  return constraints.flatMap((constraint, index): SeatingNote[] => {
+    if (!constraint.active) return []
     const number = index + 1
     const notes: SeatingNote[] = []
     const say = (what: "people" | "groups" | "places", count: number): void => {
       if (count > 0) notes.push({ code: "constraint_lost", number, what, count })
     }
-    say("people", missing(namedPeople(one), people))
-    say("groups", missing("groups" in one ? one.groups : "who" in one ? one.who.groups : [], groups))
-    if ("where" in one) {
-      const rows = one.where.rows.filter(
+    say("people", missing(namedPeople(constraint), people))
+    say(
+      "groups",
+      missing("groups" in constraint ? constraint.groups : "who" in constraint ? constraint.who.groups : [], groups),
+    )
+    if ("where" in constraint) {
+      const rows = constraint.where.rows.filter(
         ({ area, from }) => !geometry.seats.some((seat) => seat.area === area && seat.rowIndex >= from),
       )
-      const { areas: asked, seats: named, tables: at } = one.where
+      const { areas: asked, seats: named, tables: at } = constraint.where
       say("places", missing(asked, areas) + missing(named, seats) + missing(at, tables) + rows.length)
     }
-    const target = one.kind === "near" ? one.target : one.kind === "tellers" ? "ballotBox" : null
+    const target = constraint.kind === "near" ? constraint.target : constraint.kind === "tellers" ? "ballotBox" : null
     if (target && !hasTarget(geometry, target)) notes.push({ code: "constraint_without_target", number, target })
     return notes
   })
@@ -69,9 +72,9 @@ function once<T>(make: () => T): () => T {
   }
 }
 
-function namedPeople(one: Constraint): readonly string[] {
-  if (one.kind === "tellers") return [...one.people, ...one.candidates]
-  return "people" in one ? one.people : "who" in one ? one.who.people : []
+function namedPeople(constraint: Constraint): readonly string[] {
+  if (constraint.kind === "tellers") return [...constraint.people, ...constraint.candidates]
+  return "people" in constraint ? constraint.people : "who" in constraint ? constraint.who.people : []
 }
 
 /** Delegations that got fewer reserved seats than requested. */
@@ -81,7 +84,7 @@ export function reserveNotes(
   people: readonly Participant[],
 ): SeatingNote[] {
   return [...wished].flatMap(([group, seats]): SeatingNote[] => {
-    const kept = reserves.filter((one) => one.groupId === group).length
+    const kept = reserves.filter((reserve) => reserve.groupId === group).length
     const member = people.find(({ groupId, category }) => groupId === group && category === "DEPUTY")
     if (kept >= seats || !member) return []
     return [{ code: "reserve_short", delegation: member.groupName, seats: seats - kept }]

@@ -49,14 +49,15 @@ export function withReasons(
   gaveWayTo: ReadonlyMap<string, string>,
   searched: boolean,
 ): SeatGiven[] {
-  return given.map((one) => {
-    const id = one.participationId
-    const seatId = placed.index.seats[placed.seatOf.get(id) ?? -1]?.id ?? one.seatId
+  return given.map((assignment) => {
+    const id = assignment.participationId
+    const seatId = placed.index.seats[placed.seatOf.get(id) ?? -1]?.id ?? assignment.seatId
     const constraint = decidedBy.get(id)
-    if (seatId === one.seatId) return one
+    if (seatId === assignment.seatId) return assignment
     if (constraint) return { seatId, participationId: id, reason: requiredReason(constraint, id, placed) }
     const to = gaveWayTo.get(id)
-    if (to === undefined) return searched ? { seatId, participationId: id, reason: SEARCHED } : { ...one, seatId }
+    if (to === undefined)
+      return searched ? { seatId, participationId: id, reason: SEARCHED } : { ...assignment, seatId }
     const name = placed.company.personOf.get(to)?.name ?? ""
     return { seatId, participationId: id, reason: { code: "gave_way", to: name.slice(0, LONGEST) } }
   })

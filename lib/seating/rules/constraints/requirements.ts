@@ -26,7 +26,7 @@ export function requirementsDto(
   people: readonly Pick<Participant, "id">[],
 ): RequirementsDto {
   const company = companyOf(ask)
-  const active = constraints.filter((one) => one.active)
+  const active = constraints.filter((constraint) => constraint.active)
   const rules = active.length === 0 ? [] : seatRulesOf(active, hallIndex(ask.geometry), company)
   return {
     constraints: [...constraints],
@@ -35,7 +35,7 @@ export function requirementsDto(
       people: packBits(people.map(({ id }) => (rule.people.has(id) ? 1 : 0))),
       allowed: packBits(rule.allowed),
     })),
-    wheelchairs: active.some((one) => one.kind === "contiguous" || one.kind === "headsInFront")
+    wheelchairs: active.some((constraint) => constraint.kind === "contiguous" || constraint.kind === "headsInFront")
       ? company.people.filter(({ wheelchair }) => wheelchair).map(({ id }) => id)
       : [],
   }
@@ -53,7 +53,7 @@ export function openRequirements(
   const wheelchairs = new Set(dto.wheelchairs)
   const sitters = people
     .filter(({ attends }) => attends)
-    .map((one) => ({ ...one, wheelchair: wheelchairs.has(one.id) }))
+    .map((person) => ({ ...person, wheelchair: wheelchairs.has(person.id) }))
   const rulesOf = new Map<string, Omit<SeatRule, "constraint">[]>()
   for (const { constraintId, people: meant, allowed } of dto.rules) {
     const flags = unpackBits(meant, people.length)
@@ -67,7 +67,7 @@ export function openRequirements(
   return {
     constraints: dto.constraints,
     rulesOf,
-    personOf: new Map(sitters.map((one) => [one.id, one])),
+    personOf: new Map(sitters.map((sitter) => [sitter.id, sitter])),
     membersOf: {
       all: groups.length === 0 ? new Map() : membersOf(groups, { people: sitters }),
       deputies: membersOf([], { people: sitters }),

@@ -5,10 +5,10 @@ import type { Company } from "./who-where"
 /** The number of seats to keep empty in each delegation's block: the highest number any requirement asks for. */
 export function reservesWanted(constraints: readonly Constraint[], company: Company): Map<string, number> {
   const wanted = new Map<string, number>()
-  for (const one of constraints) {
-    if (one.kind !== "reserve") continue
-    for (const group of membersOf(one.groups, company).keys()) {
-      wanted.set(group, Math.max(one.seats, wanted.get(group) ?? 0))
+  for (const constraint of constraints) {
+    if (constraint.kind !== "reserve") continue
+    for (const group of membersOf(constraint.groups, company).keys()) {
+      wanted.set(group, Math.max(constraint.seats, wanted.get(group) ?? 0))
     }
   }
   return wanted

@@ -33,8 +33,8 @@ export function calledToStage(
 ): SeatGiven[] {
   const zones = rules.filter(({ constraint }) => constraint.kind === "zone" && constraint.weight === "hard")
   if (zones.length === 0) return []
-  const gone = new Set(taken.map((one) => one.seatId))
-  const placed = new Set(taken.map((one) => one.participationId))
+  const gone = new Set(taken.map((assignment) => assignment.seatId))
+  const placed = new Set(taken.map((assignment) => assignment.participationId))
   const given: SeatGiven[] = []
   for (const person of [...people].sort((a, b) => (a.id < b.id ? -1 : 1))) {
     const own = hard(rules, person.id)
@@ -43,7 +43,7 @@ export function calledToStage(
     const open = seats.filter((seat, index) => !seat.blocked && own.every((rule) => rule.allowed[index] === 1))
     if (open.some((seat) => seat.area !== "stage")) continue
     const [seat] = open
-      .filter((one) => !gone.has(one.id))
+      .filter((candidate) => !gone.has(candidate.id))
       .sort(
         (a, b) => a.rowIndex - b.rowIndex || Math.abs(a.x - axis) - Math.abs(b.x - axis) || a.seatIndex - b.seatIndex,
       )

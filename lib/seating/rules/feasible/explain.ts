@@ -30,8 +30,8 @@ export function explainInfeasible(input: SeatHallInput): Infeasible | null {
 
 function answer(elements: readonly Element[], fact: InfeasibleFact, smallest: boolean): Infeasible {
   return {
-    constraintIds: elements.flatMap((one) => (one.kind === "constraint" ? [one.constraint.id] : [])),
-    lockedIds: elements.flatMap((one) => (one.kind === "lock" ? [one.lock.participationId] : [])),
+    constraintIds: elements.flatMap((element) => (element.kind === "constraint" ? [element.constraint.id] : [])),
+    lockedIds: elements.flatMap((element) => (element.kind === "lock" ? [element.lock.participationId] : [])),
     fact,
     smallest,
   }

@@ -24,7 +24,7 @@ export type Ground = {
 export function groundOf(input: SeatHallInput): Ground {
   const index = hallIndex(input.geometry)
   const company = companyOf(input)
-  const hard = (input.constraints ?? []).filter((one) => one.active && one.weight === "hard")
+  const hard = (input.constraints ?? []).filter((constraint) => constraint.active && constraint.weight === "hard")
   const { locks } = readLocks(input, company)
   return {
     index,
@@ -49,11 +49,11 @@ export type Chosen = {
 }
 
 export function chosenOf({ rules, index }: Ground, elements: readonly Element[]): Chosen {
-  const constraints = elements.flatMap((one) => (one.kind === "constraint" ? [one.constraint] : []))
+  const constraints = elements.flatMap((element) => (element.kind === "constraint" ? [element.constraint] : []))
   const ids = new Set(constraints.map(({ id }) => id))
   const locked = new Map(
-    elements.flatMap((one): [string, number][] =>
-      one.kind === "lock" ? [[one.lock.participationId, index.at.get(one.lock.seatId) as number]] : [],
+    elements.flatMap((element): [string, number][] =>
+      element.kind === "lock" ? [[element.lock.participationId, index.at.get(element.lock.seatId) as number]] : [],
     ),
   )
   return { constraints, rules: rules.filter(({ constraint }) => ids.has(constraint.id)), locked }

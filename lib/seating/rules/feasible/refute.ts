@@ -46,7 +46,7 @@ function tried(ground: Ground, chosen: Chosen, budget: Budget): InfeasibleFact |
   }
   for (const ids of circles(chosen)) {
     const people = ground.people.filter(({ id }) => ids.has(id))
-    const own = chosen.constraints.filter((one) => one.kind === "together" || one.kind === "apart")
+    const own = chosen.constraints.filter((constraint) => constraint.kind === "together" || constraint.kind === "apart")
     if (people.length < 2 || people.length > CIRCLE) continue
     const { answer } = searchAll(ground, { ...chosen, constraints: own }, people, budget)
     if (answer === "impossible") return { code: "no_arrangement", people: people.length, ids: [...ids] }
@@ -66,11 +66,11 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
 /** Groups of people linked by "side by side" and "keep apart". */
 function circles({ constraints }: Chosen): Set<string>[] {
   let found: Set<string>[] = []
-  for (const one of constraints) {
-    if (one.kind !== "together" && one.kind !== "apart") continue
-    const joined = new Set(one.people)
+  for (const constraint of constraints) {
+    if (constraint.kind !== "together" && constraint.kind !== "apart") continue
+    const joined = new Set(constraint.people)
     const others = found.filter((circle) => {
-      const meets = one.people.some((id) => circle.has(id))
+      const meets = constraint.people.some((id) => circle.has(id))
       if (meets) for (const id of circle) joined.add(id)
       return !meets
     })

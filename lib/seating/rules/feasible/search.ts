@@ -57,9 +57,9 @@ function inOrder(
   domains: ReadonlyMap<string, number[]>,
 ): string[] {
   const circle = new Map<string, string>()
-  for (const one of constraints) {
-    if (one.kind === "together" || one.kind === "apart")
-      for (const id of one.people) circle.set(id, circle.get(id) ?? one.id)
+  for (const constraint of constraints) {
+    if (constraint.kind === "together" || constraint.kind === "apart")
+      for (const id of constraint.people) circle.set(id, circle.get(id) ?? constraint.id)
   }
   const home = (person: Participant): string => circle.get(person.id) ?? person.groupId ?? ""
   const size = (person: Participant): number => domains.get(person.id)?.length ?? 0
@@ -90,22 +90,23 @@ function checksBy(order: readonly string[], { constraints }: Chosen, ground: Gro
     const known = ids.filter((id) => at.has(id)).sort((a, b) => (at.get(a) as number) - (at.get(b) as number))
     checks.get(known.at(-1) ?? "")?.push(check)
   }
-  for (const one of constraints) {
-    if (one.kind === "apart") for (const id of one.people) checks.get(id)?.push(apartOf(id, one.people, one.distance))
-    else if (one.kind === "together") {
-      for (const id of one.people) checks.get(id)?.push(reachOf(one.people))
-      atLast(one.people, (placed) => notTogether(placed, one.people).cost === 0)
-    } else if (one.kind === "headsInFront") {
-      for (const members of membersOf(one.groups, ground.company).values()) {
+  for (const constraint of constraints) {
+    if (constraint.kind === "apart")
+      for (const id of constraint.people) checks.get(id)?.push(apartOf(id, constraint.people, constraint.distance))
+    else if (constraint.kind === "together") {
+      for (const id of constraint.people) checks.get(id)?.push(reachOf(constraint.people))
+      atLast(constraint.people, (placed) => notTogether(placed, constraint.people).cost === 0)
+    } else if (constraint.kind === "headsInFront") {
+      for (const members of membersOf(constraint.groups, ground.company).values()) {
         for (const { id } of members) checks.get(id)?.push((placed) => headsBehind(placed, members).cost === 0)
       }
-    } else if (one.kind === "contiguous") {
-      for (const [group, members] of membersOf(one.groups, ground.company)) {
+    } else if (constraint.kind === "contiguous") {
+      for (const [group, members] of membersOf(constraint.groups, ground.company)) {
         const ids = members.map(({ id }) => id)
         atLast(ids, (placed) => splitBlock(placed, group, members).cost === 0)
       }
-    } else if (one.kind === "reserve" || one.kind === "noLoneSeat") {
-      atLast(order, (placed) => judgePlaced(placed, [one], [])[0]?.holds !== false)
+    } else if (constraint.kind === "reserve" || constraint.kind === "noLoneSeat") {
+      atLast(order, (placed) => judgePlaced(placed, [constraint], [])[0]?.holds !== false)
     }
   }
   return checks
@@ -146,7 +147,9 @@ function likeBefore(
   { company }: Ground,
 ): Map<string, string> {
   const circles = new Set(
-    constraints.flatMap((one) => (one.kind === "together" || one.kind === "apart" ? one.people : [])),
+    constraints.flatMap((constraint) =>
+      constraint.kind === "together" || constraint.kind === "apart" ? constraint.people : [],
+    ),
   )
   const before = new Map<string, string>()
   const last = new Map<string, string>()

@@ -74,7 +74,8 @@ function inHall({ company, index }: Ground, { rules }: Chosen, members: readonly
     return constraint.kind === "zone" && index.seats.some((seat, at) => seat.area === "stage" && allowed[at] === 1)
   })
   return members.filter(
-    (one) => !one.wheelchair && !company.onStage.has(one.id) && !stage.some((rule) => rule.people.has(one.id)),
+    (member) =>
+      !member.wheelchair && !company.onStage.has(member.id) && !stage.some((rule) => rule.people.has(member.id)),
   )
 }
 

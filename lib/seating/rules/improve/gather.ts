@@ -42,8 +42,10 @@ function windowsFor({ placed, unitOf, open }: Board, ids: readonly string[]): nu
     if (run.length === ids.length) windows.push(run)
   }
   for (const seats of tables.values()) {
-    const mine = (seat: number): number => (ids.includes(takenBy[seat] ?? "") ? 0 : takenBy[seat] === null ? 1 : 2)
-    if (seats.length >= ids.length) windows.push(seats.sort((a, b) => mine(a) - mine(b) || a - b).slice(0, ids.length))
+    const preference = (seat: number): number =>
+      ids.includes(takenBy[seat] ?? "") ? 0 : takenBy[seat] === null ? 1 : 2
+    if (seats.length >= ids.length)
+      windows.push(seats.sort((a, b) => preference(a) - preference(b) || a - b).slice(0, ids.length))
   }
   const strangers = (window: readonly number[]): number =>
     window.filter((seat) => takenBy[seat] !== null && !own.has(takenBy[seat] ?? "")).length
@@ -71,12 +73,12 @@ function fill(
   if (going.some((id) => fixed.has(id))) return null
   const left = movable
     .map((id) => ({ id, seat: placed.seatOf.get(id) as number }))
-    .filter((one) => !filled.has(one.seat))
+    .filter((sitter) => !filled.has(sitter.seat))
   for (const id of going) {
     const unit = new Set(board.unitOf(id))
     const at = Math.max(
       0,
-      left.findIndex((one) => unit.has(one.id)),
+      left.findIndex((sitter) => unit.has(sitter.id)),
     )
     const [seat] = left.splice(at, 1)
     if (!seat) return null

@@ -75,8 +75,8 @@ export const STEPS: { [K in ConstraintKind]: Step<K> | null } = {
         attempt(board, constraint, id, () => {
           const away = new Set(splitBlock(board.placed, group, members).people)
           if (!away.has(id)) return true
-          const main = inBlock(board.placed, members).filter((one) => !away.has(one.id))
-          const seats = new Set(main.map((one) => board.placed.seatOf.get(one.id) as number))
+          const main = inBlock(board.placed, members).filter((member) => !away.has(member.id))
+          const seats = new Set(main.map((member) => board.placed.seatOf.get(member.id) as number))
           const beside = new Set([...seats].flatMap((seat) => board.placed.index.around[seat] ?? []))
           const edge = [...beside].filter((seat) => !seats.has(seat) && board.open.has(seat))
           return take(bestStep(board, id, edge, weightOf(constraint)), [])
@@ -94,10 +94,10 @@ export const STEPS: { [K in ConstraintKind]: Step<K> | null } = {
     for (const id of participationIds) {
       const group = company.personOf.get(id)?.groupId ?? ""
       const own = inBlock(board.placed, members.get(group) ?? [])
-      const rows = own.map((one) => seats[board.placed.seatOf.get(one.id) as number]?.rowIndex ?? 0)
+      const rows = own.map((member) => seats[board.placed.seatOf.get(member.id) as number]?.rowIndex ?? 0)
       const first = Math.min(...rows)
       const wanted = own
-        .map((one) => board.placed.seatOf.get(one.id) as number)
+        .map((member) => board.placed.seatOf.get(member.id) as number)
         .filter((seat) => seats[seat]?.rowIndex === first && board.open.has(seat))
       attempt(board, constraint, id, () => take(bestStep(board, id, wanted, weightOf(constraint)), [id]))
     }

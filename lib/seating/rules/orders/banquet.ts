@@ -69,7 +69,7 @@ export function tablePrecedence(tables: readonly { x: number; y: number }[], han
       return Math.abs(off) > NEAR ? off : higher(a, b)
     })
   if (!main) return []
-  const away = (one: { x: number; y: number }): number => Math.hypot(one.x - main.x, one.y - main.y)
+  const away = (table: { x: number; y: number }): number => Math.hypot(table.x - main.x, table.y - main.y)
   return all
     .sort((a, b) => {
       const nearer = away(a) - away(b)

@@ -52,12 +52,12 @@ function lines<S extends WalkedSeat>(seats: readonly S[], by: "row" | "column"):
   const across = by === "row" ? "column" : "row"
   const found: S[][] = []
   let line: S[] = []
-  for (const one of [...seats].sort((a, b) => a[by] - b[by] || a[across] - b[across])) {
-    if (line.length === 0 || line[0]?.[by] !== one[by]) {
+  for (const seat of [...seats].sort((a, b) => a[by] - b[by] || a[across] - b[across])) {
+    if (line.length === 0 || line[0]?.[by] !== seat[by]) {
       line = []
       found.push(line)
     }
-    line.push(one)
+    line.push(seat)
   }
   return found
 }
@@ -78,8 +78,8 @@ function fromCentre<S extends WalkedSeat>(row: readonly S[], middle: number, sid
   }
   const walked: S[] = []
   const take = (index: number): void => {
-    const one = line[index]
-    if (one) walked.push(one)
+    const seat = line[index]
+    if (seat) walked.push(seat)
   }
   take(start)
   for (let step = 1; step < line.length; step++) {

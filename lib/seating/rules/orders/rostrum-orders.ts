@@ -27,7 +27,7 @@ function platform(places: readonly OrderPlace[]): OrderFurniture[] {
   const rows = [...new Set(places.map(({ y }) => y))]
   const top = Math.min(0, ...rows)
   const desks = rows.map((y): OrderFurniture => {
-    const xs = places.filter((one) => one.y === y).map(({ x }) => x)
+    const xs = places.filter((other) => other.y === y).map(({ x }) => x)
     const left = Math.min(...xs)
     const right = Math.max(...xs)
     return { kind: "desk", x: (left + right) / 2, y: y + 0.62, width: right - left + 1, height: 0.18 }

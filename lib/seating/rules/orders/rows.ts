@@ -29,11 +29,11 @@ export function photoPlaces(counts: readonly number[], rule: RowsRule): RowPlace
  * fit.
  */
 export function photoCounts(people: number, rows: number, places: number): number[] {
-  const held = Math.max(0, Math.min(people, rows * places))
-  if (held === 0) return []
-  const used = Math.ceil(held / places)
-  const least = Math.floor(held / used)
-  const longer = held - least * used
+  const seated = Math.max(0, Math.min(people, rows * places))
+  if (seated === 0) return []
+  const used = Math.ceil(seated / places)
+  const least = Math.floor(seated / used)
+  const longer = seated - least * used
   return Array.from({ length: used }, (_, row) => least + (row >= used - longer ? 1 : 0))
 }
 

@@ -71,8 +71,8 @@ export type RostrumAlarm = { number: number; people: number; names: string[] }
  * there, joined or left, or has another card. Null when nothing has changed.
  */
 export function rostrumAlarmOf(number: number, approved: SeatedList, now: SeatedList): RostrumAlarm | null {
-  const changed = seatDifferences(approved, now).filter((one) => one.onStage)
+  const changed = seatDifferences(approved, now).filter((difference) => difference.onStage)
   return changed.length === 0
     ? null
-    : { number, people: changed.length, names: changed.slice(0, 5).map((one) => one.name) }
+    : { number, people: changed.length, names: changed.slice(0, 5).map((difference) => difference.name) }
 }

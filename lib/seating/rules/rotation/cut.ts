@@ -17,7 +17,7 @@ export function cutOf(ranks: readonly number[], turn: Turn): Cut {
   const due = memberShift(ranks.length, turn)
   let best: Cut | null = null
   for (const shift of new Set([due, ...places.slice(0, ASKED)])) {
-    const kept = longestRising(places.map((one) => (one - shift + places.length) % places.length))
+    const kept = longestRising(places.map((position) => (position - shift + places.length) % places.length))
     if (!best || kept.size > best.kept.size) best = { shift, kept }
   }
   return best ?? { shift: due, kept: new Set() }

@@ -25,7 +25,7 @@ export function deputySeats(
     return seat && seat.area !== "stage" && person?.category === "DEPUTY" ? [{ seat, person }] : []
   })
   const depths = [...new Set(sitting.map(({ seat }) => depth(seat)))].sort((a, b) => a - b)
-  const rowOf = new Map(depths.map((one, index) => [one, index + 1]))
+  const rowOf = new Map(depths.map((distance, index) => [distance, index + 1]))
   const sums = new Map<string, { x: number; seats: number }>()
   for (const { seat, person } of sitting) {
     const sum = sums.get(person.groupId ?? "") ?? { x: 0, seats: 0 }

@@ -50,7 +50,7 @@ export function costOf(compiled: CompiledTables, board: Board): number {
     const guest = board.at[place] as number
     if (guest >= 0) cost += unary[guest * (tables + 1) + (tableOf[place] as number)] as number
     if (place < layout.seats) cost += edge(compiled, board.at, place)
-    for (const one of compiled.shareOne) if (place < layout.seats) cost += alone(compiled, board.at, place, one)
+    for (const rule of compiled.shareOne) if (place < layout.seats) cost += alone(compiled, board.at, place, rule)
   }
   counts.forEach((term, n) => {
     cost += term.base
@@ -102,10 +102,10 @@ function around(compiled: CompiledTables, at: Int32Array, p: number, q: number):
     if (beforeP >= 0 && beforeP !== q) cost += edge(compiled, at, beforeP)
     if (beforeQ >= 0 && beforeQ !== p && beforeQ !== beforeP) cost += edge(compiled, at, beforeQ)
   }
-  for (const one of shareOne) {
+  for (const rule of shareOne) {
     const touched = new Set([p, q, left[p], left[q], right[p], right[q]])
     for (const seat of touched)
-      if (seat !== undefined && seat >= 0 && seat < seats) cost += alone(compiled, at, seat, one)
+      if (seat !== undefined && seat >= 0 && seat < seats) cost += alone(compiled, at, seat, rule)
   }
   return cost
 }
@@ -138,10 +138,10 @@ export function swapCost(compiled: CompiledTables, board: Board, p: number, q: n
     const b = h < 0 ? -1 : (term.classes[h] as number)
     const of = board.counts[n] as Int32Array
     if (term.used) {
-      const [here = 0, there = 0] = [of[from], of[to]]
+      const [atFrom = 0, there = 0] = [of[from], of[to]]
       const [nowHere = 0, nowThere = 0] = [totals[from], totals[to]]
       const by = (a >= 0 ? 1 : 0) - (b >= 0 ? 1 : 0)
-      if (term.at[from] === 1) change += used(term, nowHere - arriving, here - by) - used(term, nowHere, here)
+      if (term.at[from] === 1) change += used(term, nowHere - arriving, atFrom - by) - used(term, nowHere, atFrom)
       if (term.at[to] === 1) change += used(term, nowThere + arriving, there + by) - used(term, nowThere, there)
       continue
     }
@@ -152,7 +152,8 @@ export function swapCost(compiled: CompiledTables, board: Board, p: number, q: n
   return change
 }
 
-const used = (term: CountTerm, total: number, here: number): number => (total === 0 ? 0 : (term.cost[here] as number))
+const used = (term: CountTerm, total: number, present: number): number =>
+  total === 0 ? 0 : (term.cost[present] as number)
 
 function step(term: CountTerm, of: Int32Array, kind: number, table: number, by: number, width: number): number {
   if (term.at[table] !== 1) return 0

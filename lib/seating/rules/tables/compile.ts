@@ -103,9 +103,9 @@ function movable(
   guests: number,
   fixed: readonly { guest: number; seat: number }[],
 ): Pick<CompiledTables, "movers" | "stops"> {
-  const still = new Set(fixed.map((one) => one.guest))
-  const held = new Set(fixed.map((one) => one.seat))
-  const seats = [...layout.usable.keys()].filter((seat) => layout.usable[seat] === 1 && !held.has(seat))
+  const still = new Set(fixed.map((pin) => pin.guest))
+  const pinnedSeats = new Set(fixed.map((pin) => pin.seat))
+  const seats = [...layout.usable.keys()].filter((seat) => layout.usable[seat] === 1 && !pinnedSeats.has(seat))
   const movers = Array.from({ length: guests }, (_, guest) => guest).filter((guest) => !still.has(guest))
   const over = Math.max(0, movers.length - seats.length)
   const behind = Array.from({ length: over }, (_, n) => layout.seats + n)
@@ -144,12 +144,14 @@ function alikeLists(
   guests: number,
   fixed: readonly { guest: number }[],
 ): CompiledTables["alike"] {
-  const still = new Set(fixed.map((one) => one.guest))
+  const still = new Set(fixed.map((pin) => pin.guest))
   return rules.flatMap((rule) => {
     if (rule.kind !== "quota" && rule.kind !== "alternate") return []
     const lists = classSizes(rule.classes).map((_, kind) =>
       Int32Array.from(
-        rule.classes.slice(0, guests).flatMap((one, guest) => (one === kind && !still.has(guest) ? [guest] : [])),
+        rule.classes
+          .slice(0, guests)
+          .flatMap((guestClass, guest) => (guestClass === kind && !still.has(guest) ? [guest] : [])),
       ),
     )
     return [{ classes: Int32Array.from(rule.classes), lists }]

@@ -66,7 +66,7 @@ function bareTerm(rule: TableRule, guests: number, layout: TableLayout, width: n
         classes: Int32Array.from(rule.classes),
         kinds: sizes.length,
         cost: by(sizes.length, (_, count) => (rule.kind === "whole" ? -1 : 1) * pairsOf(count)),
-        base: each * bases.reduce((sum, one) => sum + one, 0),
+        base: each * bases.reduce((sum, base) => sum + base, 0),
       }
     }
     case "quota":

@@ -5,9 +5,9 @@ export function mostPairs(count: number, capacities: readonly number[]): number 
   let left = count
   let pairs = 0
   for (const capacity of [...capacities].sort((a, b) => b - a)) {
-    const here = Math.min(left, capacity)
-    pairs += pairsOf(here)
-    left -= here
+    const atTable = Math.min(left, capacity)
+    pairs += pairsOf(atTable)
+    left -= atTable
   }
   return pairs
 }
@@ -23,6 +23,6 @@ export function fewestPairs(count: number, tables: number): number {
 /** The number of guests in each class; classes are 0 … K−1. */
 export function classSizes(classes: readonly number[]): number[] {
   const sizes = new Array<number>(Math.max(-1, ...classes) + 1).fill(0)
-  for (const one of classes) if (one >= 0) sizes[one] = (sizes[one] ?? 0) + 1
+  for (const guestClass of classes) if (guestClass >= 0) sizes[guestClass] = (sizes[guestClass] ?? 0) + 1
   return sizes
 }

@@ -10,7 +10,11 @@ export function dietFindings({ settings, knowsDiets }: TablesInput, built: Built
   const findings: TableFinding[] = []
   const mainIsNamed = settings.host !== null || settings.guests.length > 0
   for (const { table } of rings)
-    if (table.main && mainIsNamed && settings.diets.some((one) => one.tableId === table.id && one.diet === "halal"))
+    if (
+      table.main &&
+      mainIsNamed &&
+      settings.diets.some((dietTable) => dietTable.tableId === table.id && dietTable.diet === "halal")
+    )
       findings.push({ code: "diet_on_main", wishes: [], table: table.label })
   if (!knowsDiets) return findings
   for (const diet of DIETS) {
@@ -18,7 +22,7 @@ export function dietFindings({ settings, knowsDiets }: TablesInput, built: Built
     if (named.length > 0)
       findings.push({ code: "diet_at_main", wishes: [], diet, names: { list: named.map(({ name }) => name) } })
     const people = guests.filter((person) => person.diet === diet && !built.main.has(person.id)).length
-    const set = new Set(settings.diets.flatMap((one) => (one.diet === diet ? [one.tableId] : [])))
+    const set = new Set(settings.diets.flatMap((dietTable) => (dietTable.diet === diet ? [dietTable.tableId] : [])))
     const tables = rings.filter(({ table }) => set.has(table.id))
     const seats = tables.reduce((sum, ring) => sum + ring.seats.filter((seat) => !seat.blocked).length, 0)
     if (people > 0 && tables.length === 0) findings.push({ code: "diet_without_table", wishes: [], diet, people })

@@ -11,24 +11,24 @@ import type { TableRing } from "./ring"
  * seat has a reason.
  */
 export function layTables(built: BuiltTables, before: readonly SeatingSeat[], at: readonly number[]): SeatingSeat[] {
-  const was = new Map(before.map((one) => [one.participationId, one]))
+  const was = new Map(before.map((seat) => [seat.participationId, seat]))
   const settled = new Map(built.problem.fixed.map(({ guest, seat }) => [built.guests[guest]?.id, built.seatIds[seat]]))
   let first = 0
   return built.rings.flatMap((ring) => {
-    const here = at.slice(first, first + ring.seats.length).flatMap((guest) => built.guests[guest] ?? [])
+    const atTable = at.slice(first, first + ring.seats.length).flatMap((guest) => built.guests[guest] ?? [])
     first += ring.seats.length
-    if (isUnchanged(ring, here, was)) return here.flatMap((person) => was.get(person.id) ?? [])
-    const held = here.flatMap(({ id }): SeatingSeat[] => {
+    if (isUnchanged(ring, atTable, was)) return atTable.flatMap((person) => was.get(person.id) ?? [])
+    const fixed = atTable.flatMap(({ id }): SeatingSeat[] => {
       const named = built.main.get(id)
       if (named) return [{ participationId: id, seatId: named.seatId, locked: false, reason: placeReason(ring, named) }]
       const known = settled.has(id) ? was.get(id) : undefined
       return known ? [known] : []
     })
-    const others = here.filter((person) => !settled.has(person.id))
+    const others = atTable.filter((person) => !settled.has(person.id))
     const stayed = stayers(ring, others, was)
-    const kept = new Set([...held, ...stayed].map((one) => one.seatId))
-    const newcomers = others.filter((person) => !stayed.some((one) => one.participationId === person.id))
-    return [...held, ...stayed, ...outwards(ring, newcomers, built.hosts, kept)]
+    const kept = new Set([...fixed, ...stayed].map((seat) => seat.seatId))
+    const newcomers = others.filter((person) => !stayed.some((seat) => seat.participationId === person.id))
+    return [...fixed, ...stayed, ...outwards(ring, newcomers, built.hosts, kept)]
   })
 }
 
@@ -39,14 +39,18 @@ function stayers(
   was: ReadonlyMap<string, SeatingSeat>,
 ): readonly SeatingSeat[] {
   const ids = new Set(ring.seats.filter((seat) => !seat.blocked).map((seat) => seat.id))
-  const stayed = company.flatMap((person) => was.get(person.id) ?? []).filter((one) => ids.has(one.seatId))
+  const stayed = company.flatMap((person) => was.get(person.id) ?? []).filter((seat) => ids.has(seat.seatId))
   return 2 * stayed.length >= company.length ? stayed : []
 }
 
-const isUnchanged = (ring: TableRing, here: readonly TablePerson[], was: ReadonlyMap<string, SeatingSeat>): boolean => {
+const isUnchanged = (
+  ring: TableRing,
+  atTable: readonly TablePerson[],
+  was: ReadonlyMap<string, SeatingSeat>,
+): boolean => {
   const ids = new Set(ring.seats.map((seat) => seat.id))
-  const company = [...was.values()].filter((one) => ids.has(one.seatId))
-  return company.length === here.length && here.every((person) => ids.has(was.get(person.id)?.seatId ?? ""))
+  const company = [...was.values()].filter((seat) => ids.has(seat.seatId))
+  return company.length === atTable.length && atTable.every((person) => ids.has(was.get(person.id)?.seatId ?? ""))
 }
 
 type As = { as: Extract<SeatReason, { code: "table_place" }>["as"]; place: number }
@@ -63,12 +67,12 @@ function outwards(
   ring: TableRing,
   people: readonly TablePerson[],
   hosts: ReadonlySet<string>,
-  held: ReadonlySet<string>,
+  takenSeats: ReadonlySet<string>,
 ): SeatingSeat[] {
   const { host, guests } = placesAround(ring.seats.length, ring.host, false)
   const free = [host, ...guests].flatMap((place) => {
     const seat = ring.seats[place]
-    return seat && !seat.blocked && !held.has(seat.id) ? [seat] : []
+    return seat && !seat.blocked && !takenSeats.has(seat.id) ? [seat] : []
   })
   const chief = people.find((person) => hosts.has(person.id))
   const order = chief ? [chief, ...people.filter((person) => person !== chief)] : people

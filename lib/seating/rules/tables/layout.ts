@@ -26,7 +26,7 @@ export function tableLayout({ capacities, blocked, guests }: TableProblem): Tabl
   const seats = capacities.reduce((sum, capacity) => sum + capacity, 0)
   const usable = new Uint8Array(seats).fill(1)
   for (const seat of blocked) if (seat >= 0 && seat < seats) usable[seat] = 0
-  const free = usable.reduce((sum, one) => sum + one, 0)
+  const free = usable.reduce((sum, count) => sum + count, 0)
   const places = seats + guests
   const layout: TableLayout = {
     seats,

@@ -57,7 +57,7 @@ export function buildTables(input: TablesInput): BuiltTables {
   const settled = new Map<string, string>()
   const dietTables = (diet: Diet): number[] =>
     numbersOf(
-      settings.diets.flatMap((one) => (one.diet === diet ? [one.tableId] : [])),
+      settings.diets.flatMap((dietTable) => (dietTable.diet === diet ? [dietTable.tableId] : [])),
       tableAt,
     )
   const forDiets = new Set([...dietTables("halal"), ...dietTables("vegetarian")])

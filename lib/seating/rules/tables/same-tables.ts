@@ -8,10 +8,12 @@ import type { CompiledTables } from "./compile"
  */
 export function keepTables(compiled: CompiledTables, now: readonly number[], at: readonly number[]): number[] {
   const { layout, fixed } = compiled
-  const held = new Set(fixed.map(({ seat }) => layout.tableOf[seat]))
+  const fixedTables = new Set(fixed.map(({ seat }) => layout.tableOf[seat]))
   const seatsOf: number[][] = Array.from({ length: layout.tables }, () => [])
   for (let seat = 0; seat < layout.seats; seat++) seatsOf[layout.tableOf[seat] as number]?.push(seat)
-  const plain = [...seatsOf.keys()].filter((table) => !held.has(table) && layout.room[table] === seatsOf[table]?.length)
+  const plain = [...seatsOf.keys()].filter(
+    (table) => !fixedTables.has(table) && layout.room[table] === seatsOf[table]?.length,
+  )
   const tableNow = new Map<number, number>()
   now.forEach((guest, seat) => {
     if (guest >= 0) tableNow.set(guest, layout.tableOf[seat] as number)

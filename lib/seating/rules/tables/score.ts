@@ -64,8 +64,8 @@ function tally(rule: TableRule, seen: Seen): Tally {
     }
     case "apart":
       perTable.forEach((_, table) => {
-        const here = rule.guests.filter((guest) => at(guest) === table)
-        count(pairsOf(here.length), here)
+        const atTable = rule.guests.filter((guest) => at(guest) === table)
+        count(pairsOf(atTable.length), atTable)
       })
       break
     case "only":
@@ -82,24 +82,26 @@ function tally(rule: TableRule, seen: Seen): Tally {
       break
     case "whole":
     case "mixed":
-      classSizes(rule.classes).forEach((size, one) => {
+      classSizes(rule.classes).forEach((size, guestClass) => {
         const tables = tablesOfRule(rule, perTable.length)
-        const here = tables.map((table) => (perTable[table] ?? []).filter((guest) => rule.classes[guest] === one))
-        const pairs = here.reduce((sum, guests) => sum + pairsOf(guests.length), 0)
+        const byTable = tables.map((table) =>
+          (perTable[table] ?? []).filter((guest) => rule.classes[guest] === guestClass),
+        )
+        const pairs = byTable.reduce((sum, guests) => sum + pairsOf(guests.length), 0)
         const rooms = tables.map((table) => layout.room[table] ?? 0)
         const beyond =
           rule.kind === "whole"
             ? mostPairs(size, rooms) - pairs
             : pairs - fewestPairs(Math.max(0, size - layout.over), layout.tables)
-        count(beyond, here.flat())
+        count(beyond, byTable.flat())
       })
       break
     case "quota":
       for (const guests of perTable)
-        rule.min.forEach((least, one) => {
-          const here = guests.filter((guest) => rule.classes[guest] === one)
-          count(least - here.length, guests)
-          count(here.length - (rule.max[one] ?? Number.POSITIVE_INFINITY), here)
+        rule.min.forEach((least, guestClass) => {
+          const ofClass = guests.filter((guest) => rule.classes[guest] === guestClass)
+          count(least - ofClass.length, guests)
+          count(ofClass.length - (rule.max[guestClass] ?? Number.POSITIVE_INFINITY), ofClass)
         })
       break
     case "least":
@@ -109,9 +111,9 @@ function tally(rule: TableRule, seen: Seen): Tally {
       break
     case "alternate":
       for (const [a, b] of neighbours(seen)) {
-        const one = rule.classes[a] ?? -1
+        const first = rule.classes[a] ?? -1
         const other = rule.classes[b] ?? -1
-        if (one >= 0 && one === other) count(1, [a, b])
+        if (first >= 0 && first === other) count(1, [a, b])
       }
       break
     case "share": {

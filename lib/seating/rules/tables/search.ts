@@ -70,17 +70,17 @@ function seatTheRest(compiled: CompiledTables, board: Board): void {
   for (const seat of stops)
     if (seat < layout.seats && board.at[seat] === -1) free[layout.tableOf[seat] as number]?.push(seat)
   for (let guest = 0; guest < guests; guest++) {
-    const here = board.placeOf[guest] as number
-    if (here < layout.seats) continue
+    const place = board.placeOf[guest] as number
+    if (place < layout.seats) continue
     let best: { seat: number; cost: number; of: number[] } | null = null
     for (const of of free) {
       const seat = of[0]
       if (seat === undefined) continue
-      const cost = swapCost(compiled, board, here, seat)
+      const cost = swapCost(compiled, board, place, seat)
       if (!best || cost < best.cost) best = { seat, cost, of }
     }
     if (!best) break
-    swap(compiled, board, here, best.seat)
+    swap(compiled, board, place, best.seat)
     best.of.shift()
   }
   gatherBehind(compiled, board)

@@ -36,8 +36,8 @@ export function seatTables(
 ): { given: SeatGiven[]; left: Participant[] } {
   const { geometry, constraints = [] } = input
   const company = companyOf(input)
-  const seats = locks.map((one) => ({ ...one, locked: true, reason: null }))
-  const locked = locks.flatMap((one) => company.personOf.get(one.participationId) ?? [])
+  const seats = locks.map((lock) => ({ ...lock, locked: true, reason: null }))
+  const locked = locks.flatMap((lock) => company.personOf.get(lock.participationId) ?? [])
   const built = buildTables({
     geometry,
     people: [...locked, ...people].sort(byRank).map((person) => ({
@@ -64,6 +64,6 @@ export function seatTables(
   const given = layTables(built, seats, found.best).flatMap(({ seatId, participationId, reason }): SeatGiven[] =>
     own.has(participationId) && reason ? [{ seatId, participationId, reason }] : [],
   )
-  const seated = new Set(given.map((one) => one.participationId))
+  const seated = new Set(given.map((assignment) => assignment.participationId))
   return { given, left: people.filter((person) => !seated.has(person.id)) }
 }

@@ -103,8 +103,8 @@ function delegationClasses(
   const known = new Map<string, number>()
   return guests.map((person) => {
     if (person.groupId === null || elsewhere(person)) return -1
-    const one = known.get(person.groupId) ?? known.size
-    known.set(person.groupId, one)
-    return one
+    const groupClass = known.get(person.groupId) ?? known.size
+    known.set(person.groupId, groupClass)
+    return groupClass
   })
 }

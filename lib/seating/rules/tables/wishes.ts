@@ -12,17 +12,17 @@ export function tableWishes(
   geometry: HallGeometry,
   meant: (who: Who) => readonly string[],
 ): TableWish[] {
-  return constraints.flatMap((one): TableWish[] => {
-    if (!one.active) return []
-    const { id, weight, note } = one
-    if (one.kind === "together" || one.kind === "apart")
-      return [{ id, weight, note, kind: one.kind, people: one.people, tables: [] }]
-    if (one.kind !== "zone" && one.kind !== "keepOut") return []
+  return constraints.flatMap((constraint): TableWish[] => {
+    if (!constraint.active) return []
+    const { id, weight, note } = constraint
+    if (constraint.kind === "together" || constraint.kind === "apart")
+      return [{ id, weight, note, kind: constraint.kind, people: constraint.people, tables: [] }]
+    if (constraint.kind !== "zone" && constraint.kind !== "keepOut") return []
     // A named table that does not exist stays in the list, so that it can be reported.
-    const tables = [...new Set([...one.where.tables, ...tablesMeant(one.where, geometry)])]
-    const people = meant(one.who)
+    const tables = [...new Set([...constraint.where.tables, ...tablesMeant(constraint.where, geometry)])]
+    const people = meant(constraint.who)
     if (people.length === 0 || tables.length === 0) return []
-    return [{ id, weight, note, kind: one.kind === "zone" ? "only" : "never", people, tables }]
+    return [{ id, weight, note, kind: constraint.kind === "zone" ? "only" : "never", people, tables }]
   })
 }
 

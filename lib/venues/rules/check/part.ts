@@ -32,16 +32,17 @@ export function checkPart(part: Part, seats: readonly Seat[], say: Say): void {
 
 function checkRow(part: Part, row: HallRow, seats: readonly Seat[], say: Say): void {
   const count = seats.length
-  const here = { section: part.name, row: row.label, count }
+  const where = { section: part.name, row: row.label, count }
   // A side of a U or a square may be empty: nobody sits behind the chair (handbook §1.3).
   const mayBeEmpty = part.layout?.kind === "u" || part.layout?.kind === "square"
-  if (count === 0 && !mayBeEmpty) say(part.layout?.kind === "round" ? "table_without_seats" : "row_without_seats", here)
-  if (rowWidth(row) > MAX_ROW) say("row_too_wide", here)
-  for (const what of twice((row.extra ?? []).map((seat) => seat.key))) say("key_twice", { ...here, what })
+  if (count === 0 && !mayBeEmpty)
+    say(part.layout?.kind === "round" ? "table_without_seats" : "row_without_seats", where)
+  if (rowWidth(row) > MAX_ROW) say("row_too_wide", where)
+  for (const what of twice((row.extra ?? []).map((seat) => seat.key))) say("key_twice", { ...where, what })
   if (part.numbering.scheme === "explicit") {
     const listed = part.numbering.labels?.[row.label]
-    if (!Array.isArray(listed)) say("labels_missing", here)
-    else if (listed.length !== count) say("labels_other_count", { ...here, what: String(listed.length) })
+    if (!Array.isArray(listed)) say("labels_missing", where)
+    else if (listed.length !== count) say("labels_other_count", { ...where, what: String(listed.length) })
   }
-  for (const what of twice(seats.map((seat) => seat.label))) say("seat_label_twice", { ...here, what })
+  for (const what of twice(seats.map((seat) => seat.label))) say("seat_label_twice", { ...where, what })
 }

@@ -22,7 +22,7 @@ export function checkPlaces(geometry: HallGeometry, say: Say): void {
   }
   for (const { kind, name, x, y, width, height } of geometry.fixtures) {
     const seat = geometry.seats.find(
-      (one) => Math.abs(one.x - x) < width / 2 + 0.3 && Math.abs(one.y - y) < height / 2 + 0.3,
+      (candidate) => Math.abs(candidate.x - x) < width / 2 + 0.3 && Math.abs(candidate.y - y) < height / 2 + 0.3,
     )
     if (seat) say("fixture_on_seat", { section: seat.sectionName, row: nameOf(seat), what: name || kind })
   }

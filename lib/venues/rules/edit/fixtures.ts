@@ -50,7 +50,7 @@ function fixtureAt(description: HallDescription, index: number): { area: string;
   const { fixtures } = drawnHall(description).geometry
   const found = fixtures[index]
   if (!found) return null
-  const first = fixtures.findIndex((one) => one.area === found.area)
+  const first = fixtures.findIndex((fixture) => fixture.area === found.area)
   return { area: found.area, place: index - first }
 }
 
@@ -64,13 +64,19 @@ export function changeFixture(
   if (!at) return description
   return changePart(description, at.area, (part) => ({
     ...part,
-    fixtures: (part.fixtures ?? []).flatMap((one, place) => (place !== at.place ? [one] : change ? [change(one)] : [])),
+    fixtures: (part.fixtures ?? []).flatMap((fixture, place) =>
+      place !== at.place ? [fixture] : change ? [change(fixture)] : [],
+    ),
   }))
 }
 
 /** Moves the nth fixture. Distances in seats, rounded to tenths. */
 export const moveFixture = (description: HallDescription, index: number, by: Point): HallDescription =>
-  changeFixture(description, index, (one) => ({ ...one, x: tenth(one.x + by.x), y: tenth(one.y + by.y) }))
+  changeFixture(description, index, (fixture) => ({
+    ...fixture,
+    x: tenth(fixture.x + by.x),
+    y: tenth(fixture.y + by.y),
+  }))
 
 /** Adds a door at a point. Its position determines the side. */
 export function placeDoor(description: HallDescription, name: string, point: Point): HallDescription {

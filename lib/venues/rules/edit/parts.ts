@@ -63,7 +63,7 @@ export function withStableIds(description: HallDescription): HallDescription {
     const found = marks.get(area) ?? {}
     const all = { ...part.marks }
     for (const [local, mark] of Object.entries(found)) all[local] = { ...mark, ...all[local] }
-    const unknown = (list: readonly string[] | undefined) => list?.filter((one) => named.get(area)?.has(one) !== true)
+    const unknown = (list: readonly string[] | undefined) => list?.filter((id) => named.get(area)?.has(id) !== true)
     const next: P = { ...part, rows: keyed(part.rows) }
     if (Object.keys(all).length > 0) next.marks = all
     next.blocked = unknown(part.blocked)

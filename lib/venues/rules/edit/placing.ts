@@ -21,8 +21,13 @@ export function placeSeat(description: HallDescription, point: Point, makeKey: M
 /** The index of the topmost fixture at a point; −1 when there is none. */
 export function fixtureUnder({ fixtures }: HallGeometry, point: Point): number {
   for (let index = fixtures.length - 1; index >= 0; index--) {
-    const one = fixtures[index]
-    if (one && Math.abs(one.x - point.x) <= one.width / 2 && Math.abs(one.y - point.y) <= one.height / 2) return index
+    const fixture = fixtures[index]
+    if (
+      fixture &&
+      Math.abs(fixture.x - point.x) <= fixture.width / 2 &&
+      Math.abs(fixture.y - point.y) <= fixture.height / 2
+    )
+      return index
   }
   return -1
 }

@@ -67,7 +67,7 @@ export function withGroup<P extends HallSection | HallStage>(
   makeKey: MakeKey,
 ): P {
   const groups = groupsOf(part)
-  const from = groups.slice(0, group).reduce((sum, one) => sum + one.count, 0)
+  const from = groups.slice(0, group).reduce((sum, run) => sum + run.count, 0)
   const old = part.rows.slice(from, from + (groups[group]?.count ?? 0))
   const fresh = (typed ? rowsOf([typed]) : []).map((row, index): HallRow => {
     const before = old[index]

@@ -21,9 +21,9 @@ function withMarks<P extends HallSection | HallStage>(part: P, change: (marks: M
   const marks: Marks = { ...part.marks }
   change(marks)
   for (const [local, mark] of Object.entries(marks)) {
-    const said = Object.entries(mark).filter(([, value]) => value !== undefined)
-    if (said.length === 0) delete marks[local]
-    else marks[local] = Object.fromEntries(said)
+    const given = Object.entries(mark).filter(([, value]) => value !== undefined)
+    if (given.length === 0) delete marks[local]
+    else marks[local] = Object.fromEntries(given)
   }
   const { marks: _before, ...rest } = part
   return (Object.keys(marks).length === 0 ? rest : { ...rest, marks }) as P
@@ -93,5 +93,7 @@ export function addAtEnd(
 export const addExtra = (description: HallDescription, area: string, row: number, seat: ExtraSeat): HallDescription =>
   changePart(description, area, (part) => ({
     ...part,
-    rows: part.rows.map((one, index) => (index === row ? { ...one, extra: [...(one.extra ?? []), seat] } : one)),
+    rows: part.rows.map((other, index) =>
+      index === row ? { ...other, extra: [...(other.extra ?? []), seat] } : other,
+    ),
   }))

@@ -19,7 +19,7 @@ export function readWhole(text: string, least: number, most: number): number | n
 
 /** Splits a list at spaces, commas or 、, without duplicates. */
 export const readList = (text: string): string[] => [
-  ...new Set(text.split(/[\s,，、;；]+/).filter((one) => one !== "")),
+  ...new Set(text.split(/[\s,，、;；]+/).filter((word) => word !== "")),
 ]
 
 /** Reads "row: label label …", one line per row. */
@@ -27,7 +27,7 @@ export function readLabels(text: string): Record<string, string[]> {
   const lines = text.split("\n").flatMap((line) => {
     const match = /^([^:：]+)[:：](.*)$/.exec(line)
     return match
-      ? [[(match[1] ?? "").trim(), (match[2] ?? "").split(/[\s,，、]+/).filter((one) => one !== "")] as const]
+      ? [[(match[1] ?? "").trim(), (match[2] ?? "").split(/[\s,，、]+/).filter((word) => word !== "")] as const]
       : []
   })
   return Object.fromEntries(lines)

@@ -71,7 +71,7 @@ function pitchOf(rows: readonly PlacedRow[]): number {
     .flatMap(({ seats }) =>
       seats.map((seat) =>
         seats.reduce(
-          (least, one) => (one === seat ? least : Math.min(least, Math.hypot(seat.x - one.x, seat.y - one.y))),
+          (least, other) => (other === seat ? least : Math.min(least, Math.hypot(seat.x - other.x, seat.y - other.y))),
           Number.POSITIVE_INFINITY,
         ),
       ),

@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { PlacedCell, SketchSeat } from "./sketch-cells"
 
 type SeatCell = PlacedCell & { cell: SketchSeat }
-export const isSeat = (one: PlacedCell): one is SeatCell => one.cell.kind === "seat"
+export const isSeat = (placed: PlacedCell): placed is SeatCell => placed.cell.kind === "seat"
 
 /** What stands around the seats of a drawing: no seats themselves. */
 export type Labels = {
@@ -69,7 +69,7 @@ function headColumn(
   // With the column, a number would be there twice in a row: it cannot be a seat of the row. More than twice, it is no
   // number of a seat at all.
   const doubled = rows.filter((cells) => {
-    const head = cells.find((one) => one.column === edge)?.text
+    const head = cells.find((placed) => placed.column === edge)?.text
     return inner(cells).filter((cell) => cell.text === head).length === 1
   })
   if (!apart && !bare && doubled.length < Math.min(2, rows.length)) return null
@@ -101,7 +101,7 @@ function numberRows(rows: ReadonlyMap<number, readonly SeatCell[]>, named: Reado
 
 /** Numbers below or beside a word such as 合计. */
 function sums(cells: readonly PlacedCell[], seats: readonly SeatCell[]): SeatCell[] {
-  const totals = cells.filter((one) => one.cell.kind === "total")
+  const totals = cells.filter((placed) => placed.cell.kind === "total")
   return totals.flatMap((total) => {
     const first = !seats.some((seat) => seat.row === total.row && seat.column < total.column)
     const own = seats.filter((seat) => seat.column === total.column && /^\d+$/.test(seat.text))
@@ -137,11 +137,11 @@ function captions(rows: ReadonlyMap<number, readonly SeatCell[]>, cells: readonl
   const wide = [...rows.values()].filter((row) => row.length > 2).length
   const alone = [...rows.values()].filter((row) => row.length === 1).flat()
   return alone.filter(
-    (one) =>
+    (placed) =>
       wide > 0 &&
-      one.text.length > 4 &&
-      one.cell.label === null &&
-      cells.filter(({ row }) => row === one.row).length === 1,
+      placed.text.length > 4 &&
+      placed.cell.label === null &&
+      cells.filter(({ row }) => row === placed.row).length === 1,
   )
 }
 
@@ -154,8 +154,8 @@ export function labelsOf(cells: readonly PlacedCell[]): Labels {
   for (const { row, cell } of cells) if (cell.kind === "row" && !rows.has(row)) rows.set(row, cell.label)
   const all = cells.filter(isSeat)
   const others = new Set<PlacedCell>([...sums(cells, all), ...captions(groupByRow(all), cells), ...legends(cells, all)])
-  for (const total of rowTotals(all.filter((one) => !others.has(one)))) others.add(total)
-  const left = () => groupByRow(all.filter((one) => !others.has(one)))
+  for (const total of rowTotals(all.filter((placed) => !others.has(placed)))) others.add(total)
+  const left = () => groupByRow(all.filter((placed) => !others.has(placed)))
   const numbers = new Map<number, ReadonlyMap<number, string>>()
   const takeNumbers = (named: ReadonlySet<number>): void => {
     const lines = left()

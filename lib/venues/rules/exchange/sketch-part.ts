@@ -88,7 +88,7 @@ export function sketchPart(sketched: readonly SketchRow[], pitchBefore: (row: Sk
   })
   for (const [index, row] of sketched.entries()) markCells(row, index, rows[index], marks, numbering)
   const whole = blocks.map((block) => block.to - block.from + 1)
-  const xs = rowPlaces({ label: "", blocks: whole.length > 0 ? whole : [0] }, whole).map((one) => one.x)
+  const xs = rowPlaces({ label: "", blocks: whole.length > 0 ? whole : [0] }, whole).map((place) => place.x)
   const columns = blocks.flatMap((block) =>
     Array.from({ length: block.to - block.from + 1 }, (_, at) => block.from + at),
   )
@@ -133,7 +133,8 @@ function markCells(
 /** The labels of a row. Seats without one (×) get the number that fits their neighbours, or else a free number. */
 function meantLabels(numbering: HallNumbering, written: readonly (string | null)[], own: readonly string[]): string[] {
   const count = written.length
-  const fits = (labels: readonly string[]): boolean => written.every((one, at) => one === null || one === labels[at])
+  const fits = (labels: readonly string[]): boolean =>
+    written.every((label, at) => label === null || label === labels[at])
   if (fits(own)) return [...own]
   for (let left = 0; left <= count; left++)
     for (const middle of [0, 1]) {
@@ -143,8 +144,8 @@ function meantLabels(numbering: HallNumbering, written: readonly (string | null)
     }
   const taken = new Set(written)
   let next = 1
-  return written.map((one, at) => {
-    if (one !== null) return one
+  return written.map((label, at) => {
+    if (label !== null) return label
     const usual = own[at] ?? ""
     if (!taken.has(usual)) {
       taken.add(usual)
@@ -158,7 +159,7 @@ function meantLabels(numbering: HallNumbering, written: readonly (string | null)
 
 /** The x of a column: that of its seats, or interpolated from the nearest ones. */
 function between(columns: readonly number[], xs: readonly number[], column: number): number {
-  const after = columns.findIndex((one) => one >= column)
+  const after = columns.findIndex((other) => other >= column)
   const first = 0
   const last = columns.length - 1
   const x = (index: number): number => xs[index] ?? 0

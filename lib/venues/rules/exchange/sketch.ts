@@ -29,7 +29,7 @@ export function readSketch(tables: readonly Table[], name: string): Outcome<Sket
     const count = rows.reduce((sum, row) => sum + row.filter((cell) => !isBlank(cell)).length, 0)
     if (count > 2 * MAX_SEATS) return refuse({ code: "sketch_too_large", count, limit: MAX_SEATS })
   }
-  const sheet = visible.find((table) => sketchCells(table.rows).some((one) => one.cell.kind === "seat"))
+  const sheet = visible.find((table) => sketchCells(table.rows).some((placed) => placed.cell.kind === "seat"))
   if (!sheet) return refuse({ code: "sketch_without_seats" })
   if (isList(sheet.rows)) return refuse({ code: "sketch_is_a_list" })
   const drawn = upright(sheet.rows)
@@ -44,7 +44,7 @@ export function readSketch(tables: readonly Table[], name: string): Outcome<Sket
   const sections = parts.filter((part) => !part.stage)
   const description: HallDescription = { name: name.slice(0, 80) || "—", sections: sections.map(sectionOf) }
   if (stage) description.stage = stageOf(stage, cells)
-  const formulas = seats.filter((one) => one.cell.formula).map((one) => one.at)
+  const formulas = seats.filter((seat) => seat.cell.formula).map((seat) => seat.at)
   // What was written about the seats, without the numbers of rows and seats.
   const ignored = [...cells.filter(({ cell }) => cell.kind === "words"), ...labels.others]
     .filter(({ text }) => text.length > 4)
@@ -62,21 +62,21 @@ type Upright = { cells: PlacedCell[]; turned: boolean }
 
 function upright(rows: readonly (readonly Cell[])[]): Upright {
   const cells = sketchCells(rows)
-  const markers = cells.filter((one) => one.cell.kind === "stage")
+  const markers = cells.filter((placed) => placed.cell.kind === "stage")
   const [stage] = markers
   const seats = cells.filter(isSeat)
   if (!stage || seats.length === 0) return { cells, turned: false }
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0)
   const last = rows.length - 1
   const right = width - 1
-  const moved = (to: (one: PlacedCell) => { row: number; column: number }): PlacedCell[] =>
-    cells.map((one) => ({ ...one, ...to(one) })).sort((a, b) => a.row - b.row || a.column - b.column)
+  const moved = (to: (cell: PlacedCell) => { row: number; column: number }): PlacedCell[] =>
+    cells.map((cell) => ({ ...cell, ...to(cell) })).sort((a, b) => a.row - b.row || a.column - b.column)
   const side = sideOfStage(markers, seats)
   if (side === "left")
     return { cells: moved(({ row, column }) => ({ row: column, column: last - row })), turned: false }
   if (side === "right")
     return { cells: moved(({ row, column }) => ({ row: right - column, column: row })), turned: false }
-  const below = seats.filter((one) => one.row < stage.row).length > seats.length / 2
+  const below = seats.filter((seat) => seat.row < stage.row).length > seats.length / 2
   if (!below) return { cells, turned: false }
   return { cells: moved(({ row, column }) => ({ row: last - row, column: right - column })), turned: true }
 }
@@ -87,8 +87,8 @@ function sideOfStage(stage: readonly PlacedCell[], seats: readonly PlacedCell[])
   const between = stage.some(({ row }) => row > Math.min(...rows) && row < Math.max(...rows))
   const along = stage.filter(({ row }) => rows.includes(row)).length > rows.length / 2
   if (rows.length < 2 || !(between || along)) return null
-  if (seats.every(({ column }) => stage.every((one) => column > one.column))) return "left"
-  return seats.every(({ column }) => stage.every((one) => column < one.column)) ? "right" : null
+  if (seats.every(({ column }) => stage.every((marker) => column > marker.column))) return "left"
+  return seats.every(({ column }) => stage.every((marker) => column < marker.column)) ? "right" : null
 }
 
 /** Headings of lists of people or meetings. A list is no hall. */
@@ -112,14 +112,14 @@ type Part = { name: string; stage: boolean; rows: SketchRow[]; things: PlacedCel
 /** The number written above a seat (in a turned sheet: below it), or at the only other end. */
 function numberOf({ row, column }: PlacedCell, { numbers }: Labels, turned: boolean): string | null {
   const rows = [...numbers.keys()].sort((a, b) => a - b)
-  const near = turned ? rows.find((one) => one > row) : rows.findLast((one) => one < row)
+  const near = turned ? rows.find((other) => other > row) : rows.findLast((other) => other < row)
   return numbers.get(near ?? rows[turned ? rows.length - 1 : 0] ?? -1)?.get(column) ?? null
 }
 
 /** Splits the sheet into stage and sections with labelled rows. */
 function partsOf({ cells, turned }: Upright): { parts: Part[]; labels: Labels } {
   const byRow = groupedBy(cells, ({ row }) => row)
-  const marker = cells.find((one) => one.cell.kind === "stage")
+  const marker = cells.find((placed) => placed.cell.kind === "stage")
   const onStage = marker ? stageRows(byRow, marker.row, labelsOf(cells.filter(({ row }) => row !== marker.row))) : null
   const labels = labelsOf(cells.filter(({ row }) => !onStage?.has(row)))
   const stage: Part = { name: marker?.text.slice(0, 40) ?? "", stage: true, rows: [], things: [] }
@@ -132,13 +132,13 @@ function partsOf({ cells, turned }: Upright): { parts: Part[]; labels: Labels } 
       continue
     }
     const part = onStage?.has(row) ? stage : (sections.at(-1) ?? stage)
-    const own = line.filter((one) => isSeat(one) && !labels.others.has(one))
+    const own = line.filter((placed) => isSeat(placed) && !labels.others.has(placed))
     const unnumbered = repeats(own)
-    const seated = own.filter(isSeat).map((one): PlacedCell => {
-      const label = (unnumbered ? null : one.cell.label) ?? numberOf(one, labels, turned)
-      return { ...one, cell: { ...one.cell, label } }
+    const seated = own.filter(isSeat).map((seat): PlacedCell => {
+      const label = (unnumbered ? null : seat.cell.label) ?? numberOf(seat, labels, turned)
+      return { ...seat, cell: { ...seat.cell, label } }
     })
-    part.things.push(...line.filter((one) => one.cell.kind === "fixture" || one.cell.kind === "door"))
+    part.things.push(...line.filter((placed) => placed.cell.kind === "fixture" || placed.cell.kind === "door"))
     const label = labels.rows.get(row) ?? nextLabel(part.rows.at(-1)?.label ?? "0") ?? String(part.rows.length + 1)
     if (seated.length > 0) part.rows.push({ sheetRow: row, label, cells: seated })
   }
@@ -163,7 +163,7 @@ function stageRows(
   const named = [...labels.values()]
   const inHall = (row: number, step: 1 | -1): boolean => {
     const label = labels.get(row)
-    if (label !== undefined) return named.filter((one) => one === label).length === 1
+    if (label !== undefined) return named.filter((other) => other === label).length === 1
     return numbers.has(row) && byRow.has(row + step) && inHall(row + step, step)
   }
   let from = marker
@@ -197,8 +197,8 @@ function stageOf(part: Part, cells: readonly PlacedCell[]): NonNullable<HallDesc
   const made = sketchPart(rows, before(rows))
   const top = part.rows[0]?.sheetRow ?? 0
   const at = (thing: PlacedCell) => ({ x: round(made.xOf(thing.column)), y: thing.row - top + 0.5 })
-  const lectern = cells.find((one) => one.cell.kind === "lectern")
-  const seats = cells.filter(isSeat).map((one) => one.column)
+  const lectern = cells.find((placed) => placed.cell.kind === "lectern")
+  const seats = cells.filter(isSeat).map((seat) => seat.column)
   const middle = (Math.min(...seats) + Math.max(...seats)) / 2
   const side = !lectern
     ? "none"

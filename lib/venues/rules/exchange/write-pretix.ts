@@ -49,7 +49,7 @@ export function writtenFrom(plan: PretixPlan): HallDescription | null {
   const parsed = hallDescription.safeParse(jsonOf(first.uuid.slice(OWN.length)))
   if (!parsed.success) return null
   const { uuid: _, ...zone } = first
-  const text = (one: PretixPlan): string => JSON.stringify(pretixPlan.parse(one))
+  const text = (content: PretixPlan): string => JSON.stringify(pretixPlan.parse(content))
   return text(planOf(parsed.data)) === text({ ...plan, zones: [zone, ...others] }) ? parsed.data : null
 }
 
@@ -131,7 +131,9 @@ function shapesOf(geometry: HallGeometry, area: string): PretixArea[] {
           ]
         : [board(table, "#f3efe6", table.label)],
   )
-  const things = fixtures.flatMap((one) => (one.area === area ? [board(one, "#e7e2d7", one.name || one.kind)] : []))
+  const things = fixtures.flatMap((fixture) =>
+    fixture.area === area ? [board(fixture, "#e7e2d7", fixture.name || fixture.kind)] : [],
+  )
   return [...platform, ...round, ...things]
 }
 

@@ -25,7 +25,9 @@ export function planRoomsImport(file: RoomsFile, known: KnownVenues): RoomsImpor
   const names = new Set([...venueIds.keys(), ...venues.map((venue) => venue.name)])
   const rooms: PlannedRoom[] = []
   for (const room of file.rooms) {
-    const before = known.rooms.find((one) => one.venueId === venueIds.get(room.venue) && one.name === room.name)
+    const before = known.rooms.find(
+      (candidate) => candidate.venueId === venueIds.get(room.venue) && candidate.name === room.name,
+    )
     if (before || room.layouts) rooms.push(planRoom(room, venueIds.get(room.venue) ?? null, before))
     else problems.push({ sheet: room.sheet, row: room.row, field: "capacity", code: "capacity_missing", value: "" })
   }
@@ -33,8 +35,8 @@ export function planRoomsImport(file: RoomsFile, known: KnownVenues): RoomsImpor
   for (const { from, to, minutes, sheet, row } of file.travel) {
     const stranger = [from, to].find((name) => !names.has(name))
     if (stranger !== undefined) {
-      const said = problems.some((p) => p.code === "unknown_venue" && p.sheet === sheet && p.value === stranger)
-      if (!said) problems.push({ sheet, row, field: "venue", code: "unknown_venue", value: stranger })
+      const reported = problems.some((p) => p.code === "unknown_venue" && p.sheet === sheet && p.value === stranger)
+      if (!reported) problems.push({ sheet, row, field: "venue", code: "unknown_venue", value: stranger })
       continue
     }
     const before = known.travel[`${venueIds.get(from)}>${venueIds.get(to)}`] ?? null

@@ -111,7 +111,7 @@ function layoutsOf(text: (field: string) => string, columns: readonly string[], 
     return capacity ? [{ layout: column.slice(LAYOUT_COLUMN.length), capacity }] : []
   })
   if (known.length > 0)
-    for (const column of written.filter((one) => !known.includes(one)))
+    for (const column of written.filter((heading) => !known.includes(heading)))
       say("capacity", "layout_unread", `${column.slice(LAYOUT_COLUMN.length)} ${text(column)}`)
   if (apart.length > 0) return apart
   for (const field of ["capacity", "layout"] as const) {
@@ -152,9 +152,9 @@ function hoursIn(text: (field: string) => string, say: Say): Partial<Hours> {
   const closesAt = readClock(closes || "24:00")
   const apart = opensAt === null || closesAt === null ? null : { opensAt, closesAt }
   const hours = whole === "" ? apart : readHours(whole)
-  const said = whole || `${opens}-${closes}`
-  if (!hours) say("hours", "hours_unreadable", said)
-  else if (!hoursAreRight(hours)) say("hours", "hours_wrong", said)
+  const written = whole || `${opens}-${closes}`
+  if (!hours) say("hours", "hours_unreadable", written)
+  else if (!hoursAreRight(hours)) say("hours", "hours_wrong", written)
   else return hours
   return {}
 }
@@ -164,7 +164,7 @@ function addLayout(first: FileRoom, next: FileRoom): ImportProblem[] {
   const problems: ImportProblem[] = []
   const say: Say = (field, code, value) => problems.push({ sheet: next.sheet, row: next.row, field, code, value })
   for (const layout of next.layouts ?? []) {
-    const known = first.layouts?.find((one) => one.layout === layout.layout)
+    const known = first.layouts?.find((setup) => setup.layout === layout.layout)
     if (known && known.capacity !== layout.capacity) say("layout", "layout_twice", layout.layout)
     else if (!known) first.layouts = [...(first.layouts ?? []), layout]
   }

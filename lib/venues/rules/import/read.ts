@@ -59,8 +59,8 @@ function understand(table: Table, choice: Mapping | undefined): ReadSheet {
     return described("travel-list", travel.headerRow, travel.mapping)
   const divided = dividedHeader(table.rows, rooms.headerRow)
   const layouts = layoutColumns(table.rows[divided] ?? [])
-  const told = "capacity" in rooms.mapping || "venue" in rooms.mapping || Object.keys(layouts).length > 0
-  if (("name" in rooms.mapping && told) || (choice && rooms.headerRow >= 0))
+  const looksLikeRooms = "capacity" in rooms.mapping || "venue" in rooms.mapping || Object.keys(layouts).length > 0
+  if (("name" in rooms.mapping && looksLikeRooms) || (choice && rooms.headerRow >= 0))
     return described("rooms", divided, { ...withoutOthers(rooms.mapping, layouts), ...layouts })
   return none
 }

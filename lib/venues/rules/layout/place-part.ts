@@ -102,13 +102,13 @@ export function placePart(part: Part, top: number, shift: number): PlacedPart {
       x: table.x + shift,
       y: table.y + top,
     })),
-    fixtures: (part.fixtures ?? []).map((one) => ({
-      kind: one.kind,
-      name: one.name,
+    fixtures: (part.fixtures ?? []).map((fixture) => ({
+      kind: fixture.kind,
+      name: fixture.name,
       area,
-      x: one.x + shift,
-      y: one.y + top,
-      ...fixtureSize(one),
+      x: fixture.x + shift,
+      y: fixture.y + top,
+      ...fixtureSize(fixture),
     })),
   }
 }

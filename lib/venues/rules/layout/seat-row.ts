@@ -65,5 +65,5 @@ export function seatRow(
  * Whether there is a voting unit, as set for the seat, else for its row, else for its section. Returned only if there
  * is none.
  */
-export const votesOf = (...said: readonly (boolean | undefined)[]): Pick<Seat, "votes"> =>
-  said.find((one) => one !== undefined) === false ? { votes: false } : {}
+export const votesOf = (...choices: readonly (boolean | undefined)[]): Pick<Seat, "votes"> =>
+  choices.find((choice) => choice !== undefined) === false ? { votes: false } : {}

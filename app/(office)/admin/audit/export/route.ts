@@ -19,7 +19,8 @@ export const GET = route({}, async (request: Request) => {
   const t = await getTranslations("audit")
   const locale = await getLocale()
   const words = auditWords(locale)
-  const change = (one: Difference): string => `${one.field}${colonOf(locale)}${one.before} → ${one.after}`
+  const change = (difference: Difference): string =>
+    `${difference.field}${colonOf(locale)}${difference.before} → ${difference.after}`
   const book = await aside(
     "writeWorkbook",
     [

@@ -28,10 +28,10 @@ export function EnterRecords({ desk: { event, people, today } }: { desk: Absence
         <TextField name="date" type="date" label={t("column.date")} max={today} required />
         <TextField name="meeting" label={t("column.meeting")} required maxLength={200} />
         <SelectField name="category" label={t("column.category")} defaultValue="activity">
-          {optionsFor(OCCASIONS, (one) => t(`category.${one}`))}
+          {optionsFor(OCCASIONS, (occasion) => t(`category.${occasion}`))}
         </SelectField>
         <SelectField name="standing" label={t("column.standing")}>
-          {optionsFor(RECORD_STANDINGS, (one) => t(`standing.${one}`))}
+          {optionsFor(RECORD_STANDINGS, (standing) => t(`standing.${standing}`))}
         </SelectField>
         <TextField name="reason" label={t("column.reason")} maxLength={500} />
       </FieldGroup>

@@ -38,10 +38,10 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
   const years = [...new Set(desk.records.map(({ date }) => date.slice(0, 4)))].reverse()
   const period = periodInput.catch(years[0] ?? desk.today.slice(0, 4)).parse((await searchParams).period)
   const { people, byGroup, byPerson } = attendanceStatistics(desk.people, desk.records, period, t)
-  const persons = new Map(desk.people.map((one) => [one.personId, one]))
-  const link = (one: NamedPerson | undefined) => (
-    <Link href={`/events/${eventId}/absences/${one?.id}`} className="inline-block min-h-6 font-medium text-blue">
-      {one?.name}
+  const persons = new Map(desk.people.map((person) => [person.personId, person]))
+  const link = (person: NamedPerson | undefined) => (
+    <Link href={`/events/${eventId}/absences/${person?.id}`} className="inline-block min-h-6 font-medium text-blue">
+      {person?.name}
     </Link>
   )
   const rows = desk.proposals.map(({ key, person, rule, evidence, decision }) => {
@@ -91,7 +91,7 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
             <SelectField name="period" label={t("period")} defaultValue={period}>
               {optionsFor(
                 years.flatMap((year) => [year, `${year}-1`, `${year}-2`]),
-                (one) => periodText(one, t),
+                (choice) => periodText(choice, t),
               )}
             </SelectField>
             <Button type="submit">{t("show")}</Button>

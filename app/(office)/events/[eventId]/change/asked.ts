@@ -15,11 +15,11 @@ const LATER = { name: "…", post: "…" }
 /** What the address asks for; `ask` is null until enough is known to work it out. */
 export function askedFor(eventId: string, search: Search) {
   const what = z.enum(WHATS).catch("leave").parse(search.what)
-  const told = [...FIELDS, ...PLACES].flatMap((field) => {
+  const given = [...FIELDS, ...PLACES].flatMap((field) => {
     const value = search[field]
     return typeof value === "string" && value.length <= 100 ? [[field, value] as const] : []
   })
-  const address: Record<string, string> = { what, scope: "event", ...Object.fromEntries(told) }
+  const address: Record<string, string> = { what, scope: "event", ...Object.fromEntries(given) }
   const chosen = choices.parse(choices.safeParse(jsonOf(search.choices)).data ?? {})
   const happened = { ...address, ...(what === "substitute" ? LATER : {}) }
   const ask: ChangeAsk | null = changeAsk.safeParse({ eventId, happened, ...chosen }).data ?? null

@@ -97,7 +97,10 @@ async function saidOf({ zone }: EventHead, preview: ChangePreview | null): Promi
   return {
     conflicts: conflicts.map((sentence) => sentenceText(ofConflicts, sentence, word)),
     why: Object.fromEntries(
-      places.map(({ meetingId, why }) => [meetingId, list(why.map((one) => sentenceText(ofArrangement, one, word)))]),
+      places.map(({ meetingId, why }) => [
+        meetingId,
+        list(why.map((reason) => sentenceText(ofArrangement, reason, word))),
+      ]),
     ),
   }
 }

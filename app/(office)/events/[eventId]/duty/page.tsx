@@ -28,8 +28,8 @@ export default async function DutyPage({ params, searchParams }: Props) {
   const byMonth = groupedBy(rosterLines(facts.shifts), (line) => monthOfShift(line, event.zone))
   const months = [...byMonth.keys()]
   const month =
-    months.find((one) => one === asked.month) ??
-    months.find((one) => one >= monthOfShift({ from: now }, event.zone)) ??
+    months.find((candidate) => candidate === asked.month) ??
+    months.find((candidate) => candidate >= monthOfShift({ from: now }, event.zone)) ??
     months.at(-1) ??
     ""
   const lines = byMonth.get(month) ?? []
@@ -73,7 +73,7 @@ export default async function DutyPage({ params, searchParams }: Props) {
             {months.length > 1 ? (
               <Tabs
                 label={t("months")}
-                tabs={months.map((one) => ({ href: `?month=${one}`, label: one, here: one === month }))}
+                tabs={months.map((tab) => ({ href: `?month=${tab}`, label: tab, here: tab === month }))}
               />
             ) : null}
             <Panel

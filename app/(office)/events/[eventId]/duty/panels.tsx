@@ -162,7 +162,7 @@ export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
               fixed={{ eventId: desk.event.id, shiftId: shift.id }}
             >
               <SelectField name="otherId" label={t("swapWith")}>
-                {namedOptions(choices.map((one) => ({ id: one.id, name: named(desk, one, locale) })))}
+                {namedOptions(choices.map((choice) => ({ id: choice.id, name: named(desk, choice, locale) })))}
               </SelectField>
             </TellingDialog>
           ) : null}

@@ -27,11 +27,11 @@ export default async function IncidentsPage({ params }: { params: Promise<{ even
   // An incident stays on top until its lesson is written.
   const cards = (learnt: boolean) =>
     desk.incidents
-      .filter((one) => {
-        const { ended, lesson } = incidentCourse(one, desk.now)
+      .filter((incident) => {
+        const { ended, lesson } = incidentCourse(incident, desk.now)
         return Boolean(ended && lesson) === learnt
       })
-      .map((one) => <IncidentCard key={one.id} desk={desk} incident={one} />)
+      .map((incident) => <IncidentCard key={incident.id} desk={desk} incident={incident} />)
   return (
     <>
       <PageHead

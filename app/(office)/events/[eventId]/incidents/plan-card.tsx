@@ -136,17 +136,17 @@ export function ContingencyCard({ desk, plan }: Required<Props>) {
       {notes.length > 0 ? (
         <details className="mt-2 text-[14px]">
           <summary className="py-1 text-blue">{t("history", { count: notes.length })}</summary>
-          {notes.map((one) => (
-            <p key={one.id} className="m-0 whitespace-pre-line break-words border-line-2 border-t py-1.5">
+          {notes.map((planNote) => (
+            <p key={planNote.id} className="m-0 whitespace-pre-line break-words border-line-2 border-t py-1.5">
               <span className="block text-ink-2">
                 {[
-                  t(`notes.${one.kind}`),
-                  t("version", { number: one.version }),
-                  one.authorName,
-                  momentLabel(one.at, event.zone, locale),
+                  t(`notes.${planNote.kind}`),
+                  t("version", { number: planNote.version }),
+                  planNote.authorName,
+                  momentLabel(planNote.at, event.zone, locale),
                 ].join(" · ")}
               </span>
-              {one.text}
+              {planNote.text}
             </p>
           ))}
         </details>

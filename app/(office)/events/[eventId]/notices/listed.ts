@@ -49,10 +49,10 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
     late: answeredAt !== null && answerBy !== null && answeredAt > answerBy,
     oldVersion:
       answeredVersion !== null && noticeVersion !== null && answeredVersion < noticeVersion ? answeredVersion : null,
-    leave: asked.flatMap((one) => {
-      const part = one.scope && partOf(one.scope)
-      if (one.participationId !== row.participationId || !part) return []
-      return [t("partOnLeave", { part: leaveWords(part, one.title, t, zone, locale), decision: one.decision })]
+    leave: asked.flatMap((request) => {
+      const part = request.scope && partOf(request.scope)
+      if (request.participationId !== row.participationId || !part) return []
+      return [t("partOnLeave", { part: leaveWords(part, request.title, t, zone, locale), decision: request.decision })]
     }),
   }
 }
@@ -66,8 +66,8 @@ export const requestsIn = (
 ): ListedRequest[] =>
   asked
     .filter(({ decision }) => decision === "PENDING")
-    .map((one) => {
-      const { id, name, groupName, saidById } = one
+    .map((request) => {
+      const { id, name, groupName, saidById } = request
       const { late, unlisted, approver, awaitsHead } = marks.get(id) ?? {}
       const notes = [
         awaitsHead && words.t("awaitsHead"),
@@ -80,7 +80,7 @@ export const requestsIn = (
         name,
         groupName,
         marks: notes.flatMap((note) => note || []),
-        text: requestText(one, words),
+        text: requestText(request, words),
         mine: saidById === ownId,
       }
     })

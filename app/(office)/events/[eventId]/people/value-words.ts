@@ -8,7 +8,7 @@ import { FIELD_NAMES, fieldOf } from "@/lib/people/schema/fields"
 export function useValueWords(): (field: string, value: string) => string {
   const t = useTranslations("people")
   return (name, value) => {
-    const field = FIELD_NAMES.find((one) => one === name)
+    const field = FIELD_NAMES.find((candidate) => candidate === name)
     if (field === undefined) return value
     if (fieldOf(field).kind !== "tick") return fieldText(field, value === "0" ? "" : value, t)
     return value === "" ? "" : t(value === "true" ? "yes" : "no")

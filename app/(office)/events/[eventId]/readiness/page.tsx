@@ -72,7 +72,7 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
     ({ cause, waived }) => cause && cause === asked.cause && !waived,
   )
   const red = findings.filter(isRed).length
-  const waived = findings.filter((one) => one.waived).length
+  const waived = findings.filter((finding) => finding.waived).length
   const lead = t("lead", {
     checks: checkLines(CHECKS).length,
     red,

@@ -27,11 +27,11 @@ export default async function RunSheetsPage({ params }: { params: Promise<{ even
     meetingsWithSheets(event.id),
   ])
   const reads = mayReadTasks(actor)
-  const isMain = (one: (typeof meetings)[number]) =>
-    one.runSheet !== null || (reads && kindRules(one.kind).quorum !== "none")
+  const isMain = (meeting: (typeof meetings)[number]) =>
+    meeting.runSheet !== null || (reads && kindRules(meeting.kind).quorum !== "none")
   const parts = {
     main: meetings.filter(isMain),
-    others: meetings.filter((one) => reads && !isMain(one) && beginsTogether(one.kind)),
+    others: meetings.filter((meeting) => reads && !isMain(meeting) && beginsTogether(meeting.kind)),
   }
   return (
     <>

@@ -82,7 +82,7 @@ export default async function SchedulePage({
   const days = daysOf(found.event, found.plan.meetings, locale as Locale)
   const today = dayOf(clock.now(), found.event.zone)
   const findings = mayReadFindings(actor) ? found.findings : []
-  const firstTrouble = findings.find((one) => !one.waived)?.finding.from
+  const firstTrouble = findings.find((finding) => !finding.waived)?.finding.from
   const wanted = [
     asked.day,
     today,
@@ -104,7 +104,7 @@ export default async function SchedulePage({
         state={{ bound, publishedVersion, revision: found.event.draftRevision, cursor, kindLabels: labels, undoable }}
         initialDay={initialDay}
         initialMove={moveOf(asked)}
-        findings={JSON.stringify(findings.flatMap((one) => (one.waived ? [] : [one.finding])))}
+        findings={JSON.stringify(findings.flatMap((finding) => (finding.waived ? [] : [finding.finding])))}
         waived={findings.flatMap(({ finding, waived: waiver }) => (waiver ? [{ finding, waiver }] : []))}
         editable={found.mayEdit}
         mayExport={mayTakeFiles(actor)}

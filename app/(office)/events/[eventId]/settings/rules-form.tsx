@@ -30,7 +30,7 @@ export function RulesForm({ eventId, settings, checks }: Props) {
     submitted.preventDefault()
     if (wrong) return
     const severities = Object.fromEntries(
-      Object.entries(chosen).filter((one): one is [string, SeverityChoice] => one[1] !== ""),
+      Object.entries(chosen).filter((pair): pair is [string, SeverityChoice] => pair[1] !== ""),
     )
     void run({ eventId, rules: { severities, termChanges, meals: meals.map(mealOfDraft) } })
   }

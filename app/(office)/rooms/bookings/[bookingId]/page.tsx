@@ -50,7 +50,7 @@ export default async function BookingPage({ params, searchParams }: Params) {
     hitsOf(actor, { roomId: booking.roomId, from: booking.to, to: booking.to + AHEAD, bookingId, margins: true }),
     getTranslations("bookings"),
   ])
-  const room = venues.flatMap((venue) => venue.rooms).find((one) => one.id === booking.roomId)
+  const room = venues.flatMap((venue) => venue.rooms).find((candidate) => candidate.id === booking.roomId)
   const now = toMinutes(clock.now())
   const standing = { bookedById: booking.mine ? actor.id : "", keeperId: room?.keeperId ?? null }
   const open = HOLDING.includes(booking.status) && booking.to > now

@@ -25,7 +25,7 @@ export default async function SeatPage({ params }: Props) {
   const { link, meetingId } = await params
   const delegate = await requireDelegate(link)
   const [words, part] = await Promise.all([ownWords(), ownPlan(delegate)])
-  const entry = part?.entries.find((one) => one.meetingId === meetingId && !one.cancelled)
+  const entry = part?.entries.find((candidate) => candidate.meetingId === meetingId && !candidate.cancelled)
   const view = part && entry && (await seatViews(delegate, link, { ...part, entries: [entry] })).get(meetingId)
   const hall = part?.version && entry?.seat && (await publishedHall(delegate, part.version.id, entry.seat.hallId))
   if (!part || !entry?.seat || !view || !hall) notFound()

@@ -73,7 +73,7 @@ export function componentOf(entry: Json, line: number, referred: Referred): Comp
   }
   const day = textOf(field(entry, "day")).slice(0, 10)
   const room = field(entry, "room")
-  const rooms = listOf(room).map((one) => referred.rooms.get(textOf(one)) ?? textOf(one))
+  const rooms = listOf(room).map((reference) => referred.rooms.get(textOf(reference)) ?? textOf(reference))
   add("UID", textOf(field(entry, "id")))
   add("SUMMARY", textOf(field(entry, "title")))
   add("LOCATION", rooms.filter((name) => name !== "").join("; "))

@@ -65,6 +65,6 @@ export function textOf(value: unknown): string {
     const text = textOf(value[name])
     if (text !== "") return text
   }
-  const [first] = Object.values(value).filter((one) => typeof one === "string")
+  const [first] = Object.values(value).filter((text) => typeof text === "string")
   return typeof first === "string" ? first.trim() : ""
 }

@@ -15,7 +15,7 @@ const withSlot = (entry: Json): Json => ({
 function eventsIn(value: unknown, lineOf: JsonRead["lineOf"], found: { entry: Json; line: number }[] = []) {
   if (found.length > MAX_MEETINGS)
     throw new Unreadable({ line: lineOf(value) ?? 1, code: "too_many_meetings", data: { most: MAX_MEETINGS } })
-  if (Array.isArray(value)) for (const one of value) eventsIn(one, lineOf, found)
+  if (Array.isArray(value)) for (const element of value) eventsIn(element, lineOf, found)
   if (!isObject(value)) return found
   const entry = withSlot(value)
   const isEvent = textOf(field(entry, "title")) !== "" && field(entry, "start") !== undefined
@@ -29,10 +29,10 @@ function eventsIn(value: unknown, lineOf: JsonRead["lineOf"], found: { entry: Js
 function namesOf(value: unknown, key: string): Map<string, string> {
   const list = isObject(value) && Array.isArray(value[key]) ? value[key] : []
   return new Map(
-    list.flatMap((one) => {
-      const id = isObject(one) ? textOf(one.id ?? one.code) : ""
-      return isObject(one) && id !== "" && field(one, "start") === undefined
-        ? [[id, textOf(one.name ?? one)] as const]
+    list.flatMap((element) => {
+      const id = isObject(element) ? textOf(element.id ?? element.code) : ""
+      return isObject(element) && id !== "" && field(element, "start") === undefined
+        ? [[id, textOf(element.name ?? element)] as const]
         : []
     }),
   )

@@ -15,7 +15,7 @@ const person = z
     name: text,
     public_name: text,
   })
-  .refine((one) => (one.public_name ?? one.name ?? "").trim() !== "", { path: ["name"] })
+  .refine((names) => (names.public_name ?? names.name ?? "").trim() !== "", { path: ["name"] })
 
 /** An event, as strict as the public schema for the fields we use. Published files often break it in the others. */
 export const frabJsonEvent = z.looseObject({

@@ -35,7 +35,7 @@ export function readEvents(
     if (!meeting) continue
     // Ids that several events share do not tell them apart: all are kept, the later ones under ids of their own.
     const keys = [event.id && `id:${event.id}`, event.guid && `guid:${event.guid.toLowerCase()}`].filter(Boolean)
-    const known = keys.map((key) => seen.get(key)).find((one) => one !== undefined)
+    const known = keys.map((key) => seen.get(key)).find((earlier) => earlier !== undefined)
     for (const key of keys) if (!seen.has(key)) seen.set(key, meeting)
     if (!known) {
       meetings.push(meeting)

@@ -27,7 +27,7 @@ function lineAt(value: unknown, path: readonly PropertyKey[], lineOf: JsonRead["
 }
 
 /** Validates one part against its schema. Reports each error with its name and line. */
-function held<S extends z.ZodType>(
+function checked<S extends z.ZodType>(
   schema: S,
   value: unknown,
   lineOf: JsonRead["lineOf"],
@@ -60,23 +60,23 @@ const titleOf = (value: unknown): string => {
   return typeof title === "string" ? shorten(title) : ""
 }
 
-function eventOf(one: z.output<typeof frabJsonEvent>, line: number, day: string, room: string): FrabEvent {
+function eventOf(event: z.output<typeof frabJsonEvent>, line: number, day: string, room: string): FrabEvent {
   return {
     line,
     day,
-    id: String(one.id),
-    guid: one.guid,
-    title: one.title,
-    type: one.type ?? "",
-    room: one.room || room,
-    date: one.date,
-    start: one.start,
-    duration: one.duration,
-    end: one.end ?? "",
-    subtitle: one.subtitle ?? "",
-    abstract: one.abstract ?? "",
-    description: one.description ?? "",
-    persons: one.persons.map((person) => ({
+    id: String(event.id),
+    guid: event.guid,
+    title: event.title,
+    type: event.type ?? "",
+    room: event.room || room,
+    date: event.date,
+    start: event.start,
+    duration: event.duration,
+    end: event.end ?? "",
+    subtitle: event.subtitle ?? "",
+    abstract: event.abstract ?? "",
+    description: event.description ?? "",
+    persons: event.persons.map((person) => ({
       id: String(person.id ?? person.code ?? ""),
       guid: person.guid ?? "",
       name: person.public_name ?? person.name ?? "",
@@ -96,17 +96,17 @@ export function readFrabJson(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
   if (other) return other
   const { zone } = ask
   const { tell, faults } = faultList()
-  const file = held(frabJsonFile, value, lineOf, tell)
+  const file = checked(frabJsonFile, value, lineOf, tell)
   const conference = file?.schedule.conference
   const events: FrabEvent[] = []
   for (const rawDay of conference?.days ?? []) {
-    const day = held(frabJsonDay, rawDay, lineOf, tell)
+    const day = checked(frabJsonDay, rawDay, lineOf, tell)
     for (const [room, list] of Object.entries(day?.rooms ?? {}))
       for (const raw of list) {
         const line = lineOf(raw) ?? 1
         if (events.length >= MAX_MEETINGS)
           throw new Unreadable({ line, code: "too_many_meetings", data: { most: MAX_MEETINGS } })
-        const event = held(frabJsonEvent, raw, lineOf, tell)
+        const event = checked(frabJsonEvent, raw, lineOf, tell)
         if (event) events.push(eventOf(event, line, day?.date ?? "", room))
       }
   }

@@ -95,17 +95,17 @@ export function readFrabXml(bytes: Uint8Array, { zone }: ReadAsk): ReaderResult 
     const closed = stack.pop()
     const parent = stack.at(-1)?.name
     if (!closed) return
-    const said = closed.text.trim()
+    const content = closed.text.trim()
     if (parent === "conference") {
-      if (name === "title") head.title = said
-      if (name === "time_zone_name") head.zoneName = said
-      if (name === "day_change") head.dayChange = said
+      if (name === "title") head.title = content
+      if (name === "time_zone_name") head.zoneName = content
+      if (name === "day_change") head.dayChange = content
     }
     if (!event) return
     // The room is given around the events. A value inside an event takes precedence.
-    if (parent === "event" && isText(name) && !(name === "room" && said === "")) event[name] = said
+    if (parent === "event" && isText(name) && !(name === "room" && content === "")) event[name] = content
     if (parent === "persons" && name === "person")
-      event.persons.push({ id: closed.attributes.id ?? "", guid: closed.attributes.guid ?? "", name: said })
+      event.persons.push({ id: closed.attributes.id ?? "", guid: closed.attributes.guid ?? "", name: content })
     if (name === "event" && parent === "room") {
       events.push(event)
       event = null

@@ -29,7 +29,7 @@ export function componentsOf(lines: readonly ContentLine[], tell: ReportFault): 
       stack.push(component)
     } else if (content.name === "END") {
       if (open?.name !== name) tell(content.line, "ics_broken")
-      if (!stack.some((one) => one.name === name)) continue
+      if (!stack.some((outer) => outer.name === name)) continue
       for (let closed = stack.pop(); closed && closed.name !== name; closed = stack.pop()) drop(closed)
     } else if (open) open.lines.push(content)
     else tell(content.line, "not_a_calendar", { text: shorten(content.name, 20) })

@@ -130,4 +130,4 @@ export const textValue = (value: string): string =>
 
 /** A list of TEXT or plain values, split at unescaped commas. */
 export const listValue = (value: string): string[] =>
-  (value.match(/(?:\\.|[^,\\])+/g) ?? []).map(textValue).map((one) => one.trim())
+  (value.match(/(?:\\.|[^,\\])+/g) ?? []).map(textValue).map((text) => text.trim())

@@ -109,17 +109,17 @@ export function series(
   for (const [at, first] of [...starts].sort(([a], [b]) => a - b)) {
     if (replaced.has(at)) continue
     const since = later.find(({ from }) => from <= at)
-    const one = since?.length ? following(since.change, entry, first, since.length) : first
-    const { minutes: from, gap } = instantAt(one.wall, one.zone)
+    const occurrence = since?.length ? following(since.change, entry, first, since.length) : first
+    const { minutes: from, gap } = instantAt(occurrence.wall, occurrence.zone)
     if (gap)
       notes.push({
         code: "occurrence_in_gap",
         line,
         title: shorten(title),
-        at: wallText(one.wall),
-        zone: one.zone.name,
+        at: wallText(occurrence.wall),
+        zone: occurrence.zone.name,
       })
-    const made = meetingsAt(since?.change ?? entry, occurrenceId(uid, at), uid, from, endOf(one), tell)
+    const made = meetingsAt(since?.change ?? entry, occurrenceId(uid, at), uid, from, endOf(occurrence), tell)
     // A fault in one occurrence is in all of them.
     if (!made) return meetings
     meetings.push(...made)

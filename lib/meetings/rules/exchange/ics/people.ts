@@ -2,7 +2,7 @@ import type { ProgrammePerson } from "../programme"
 import { type Component, properties } from "./components"
 import type { ContentLine } from "./content-lines"
 
-const said = (line: ContentLine, param: string): string => (line.params.get(param) ?? "").trim().toUpperCase()
+const paramOf = (line: ContentLine, param: string): string => (line.params.get(param) ?? "").trim().toUpperCase()
 
 /** The address of a person; "" for texts that stand for none, such as "invalid:nomail". */
 function mailOf(line: ContentLine): string {
@@ -17,11 +17,11 @@ function mailOf(line: ContentLine): string {
 }
 
 const nameOf = (line: ContentLine): string => (line.params.get("CN") ?? "").trim() || mailOf(line)
-const isRoom = (line: ContentLine): boolean => said(line, "CUTYPE") === "ROOM"
+const isRoom = (line: ContentLine): boolean => paramOf(line, "CUTYPE") === "ROOM"
 const isThing = (line: ContentLine): boolean =>
-  isRoom(line) || said(line, "CUTYPE") === "RESOURCE" || said(line, "ROLE") === "NON-PARTICIPANT"
+  isRoom(line) || paramOf(line, "CUTYPE") === "RESOURCE" || paramOf(line, "ROLE") === "NON-PARTICIPANT"
 /** Somebody who declined, or sent somebody else, does not come. */
-const isAway = (line: ContentLine): boolean => /^(?:DECLINED|DELEGATED)$/.test(said(line, "PARTSTAT"))
+const isAway = (line: ContentLine): boolean => /^(?:DECLINED|DELEGATED)$/.test(paramOf(line, "PARTSTAT"))
 
 /** The people of an entry, its organiser included. Null when it names nobody. */
 export function peopleOf(component: Component): ProgrammePerson[] | null {
@@ -37,7 +37,7 @@ export function peopleOf(component: Component): ProgrammePerson[] | null {
     const id = mailOf(line) || name
     if (isAway(line)) away.add(id)
     if (isThing(line) || id === "" || people.has(id)) continue
-    const role = said(line, "ROLE")
+    const role = paramOf(line, "ROLE")
     people.set(id, { id, name, role: role === "CHAIR" ? "CHAIR" : "ATTEND", optional: role === "OPT-PARTICIPANT" })
   }
   return [...people.values()].filter(({ id }) => !away.has(id))

@@ -42,8 +42,9 @@ export function readIcs(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
   const { tell, faults } = faultList()
   const { lines, encoding } = contentLines(bytes, tell)
   const { programme, entries } = readCalendars(calendarsOf(componentsOf(lines, tell)), ask, tell)
-  const said: ProgrammeNote[] = encoding === "gb18030" ? [{ code: "encoding_assumed", line: 1, encoding: "GBK" }] : []
-  const notes = [...said, ...programme.notes]
+  const encodingNotes: ProgrammeNote[] =
+    encoding === "gb18030" ? [{ code: "encoding_assumed", line: 1, encoding: "GBK" }] : []
+  const notes = [...encodingNotes, ...programme.notes]
   if (entries === 0 && faults.length === 0 && notes.length === 0) tell(1, "empty")
   return { programme: { ...programme, notes }, faults }
 }
@@ -52,15 +53,16 @@ export function readIcs(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
 export function readCalendars(calendars: readonly Component[], ask: ReadAsk, tell: ReportFault) {
   const notes: ProgrammeNote[] = []
   const head = (name: string) =>
-    calendars.map((calendar) => textValue(property(calendar, name)?.value ?? "").trim()).find((said) => said !== "") ??
-    ""
+    calendars
+      .map((calendar) => textValue(property(calendar, name)?.value ?? "").trim())
+      .find((value) => value !== "") ?? ""
   const zoneOf = zoneFinder(calendars)
   const named = head("X-WR-TIMEZONE") === "" ? null : zoneOf(head("X-WR-TIMEZONE"))
   const times = timeReader(named ?? ask.zone, zoneOf, tell)
   const entries = calendars.flatMap((calendar) => {
     const cancelling = property(calendar, "METHOD")?.value.trim().toUpperCase() === "CANCEL"
     const events = calendar.children.filter(({ name }) => name === "VEVENT")
-    return events.flatMap((one) => readEntry(one, { times, tell, notes, cancelling, isRoom: ask.isRoom }) ?? [])
+    return events.flatMap((event) => readEntry(event, { times, tell, notes, cancelling, isRoom: ask.isRoom }) ?? [])
   })
   const { line, count } = times.assumed()
   if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: ask.zone, count })
@@ -168,9 +170,9 @@ function meetingsOf(entries: readonly Entry[], window: Window | null, ask: Expan
 function usualWindow(others: readonly ProgrammeMeeting[], long: readonly Entry[]): Window {
   const first = long.reduce((last, { start }) => Math.max(last, instantAt(start.wall, start.zone).minutes), 0)
   const from = others.reduce(
-    (least, one) => Math.min(least, one.from),
+    (least, other) => Math.min(least, other.from),
     others.length > 0 ? Number.POSITIVE_INFINITY : first,
   )
-  const to = others.reduce((most, one) => Math.max(most, one.to), Math.max(from, first) + YEAR)
+  const to = others.reduce((most, other) => Math.max(most, other.to), Math.max(from, first) + YEAR)
   return { from: Math.max(from - (others.length > 0 ? 1.5 * DAY : 0), to - 3 * YEAR), to }
 }

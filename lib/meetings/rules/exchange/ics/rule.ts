@@ -48,8 +48,8 @@ export function readRule(value: string, wallOfUtc: (minutes: number) => Wall): R
   const often = ["BYMINUTE", "BYSECOND"].some((name) => (parts.get(name) ?? "").includes(","))
   if (often) return "rule_too_frequent"
   for (const name of ["COUNT", "INTERVAL"]) {
-    const said = parts.get(name)
-    if (said !== undefined && !/^[1-9]\d{0,8}$/.test(said)) return "rule_unreadable"
+    const written = parts.get(name)
+    if (written !== undefined && !/^[1-9]\d{0,8}$/.test(written)) return "rule_unreadable"
   }
   let last: Wall | null = null
   if (until !== undefined) {
@@ -119,7 +119,7 @@ export function occurrences(rule: Rule, start: Wall, window: Window | null): Wal
       : expanded.all((_, index) => index <= MAX_OCCURRENCES)
     if (found.length > (window ? MAX_IN_WINDOW : MAX_OCCURRENCES)) return "too_many"
     if (window === null && found.length === 0) return "unreadable"
-    return found.map((one) => Math.floor(one.epochMilliseconds / 60_000))
+    return found.map((occurrence) => Math.floor(occurrence.epochMilliseconds / 60_000))
   } catch {
     return "unreadable"
   }

@@ -16,14 +16,14 @@ export type Start = { wall: Wall; zone: IcsTime["zone"]; length: Length }
 
 /** One rule's starts, "long" when only a window ends it, null when it cannot be expanded, which has been reported. */
 function ruled({ start, title }: Entry, line: ContentLine, window: Window | null, ask: ExpandAsk) {
-  const said = { title: shorten(title), rule: shorten(line.value, 80) }
+  const values = { title: shorten(title), rule: shorten(line.value, 80) }
   if (ask.failed.rules >= MOST_FAILED) {
-    ask.tell(line.line, "rule_untried", said)
+    ask.tell(line.line, "rule_untried", values)
     return null
   }
   const rule = readRule(line.value, (minutes) => wallIn(start.zone, minutes))
   if (typeof rule === "string") {
-    ask.tell(line.line, rule, said)
+    ask.tell(line.line, rule, values)
     return null
   }
   const bounds = window && { from: wallIn(start.zone, window.from), to: wallIn(start.zone, window.to) }
@@ -32,7 +32,7 @@ function ruled({ start, title }: Entry, line: ContentLine, window: Window | null
   if (typeof found === "object") return found
   if (found === "too_many" && window === null) return "long" as const
   ask.failed.rules += 1
-  ask.tell(line.line, found === "too_many" ? "rule_too_many" : "rule_unreadable", { ...said, most: MAX_IN_WINDOW })
+  ask.tell(line.line, found === "too_many" ? "rule_too_many" : "rule_unreadable", { ...values, most: MAX_IN_WINDOW })
   return null
 }
 
@@ -93,10 +93,10 @@ export function startsOf(
   for (const time of left) {
     const day = wallDay(time.wall)
     const gone = isDay(time, start)
-      ? [...starts].filter(([, one]) => wallDay(one.wall) === day).map(([at]) => at)
+      ? [...starts].filter(([, candidate]) => wallDay(candidate.wall) === day).map(([at]) => at)
       : [instant(time)].filter((at) => starts.has(at))
     for (const at of gone) starts.delete(at)
-    if (gone.length === 0 && [...starts.values()].some((one) => wallDay(one.wall) === day))
+    if (gone.length === 0 && [...starts.values()].some((other) => wallDay(other.wall) === day))
       ask.notes.push({ code: "exception_unmatched", line: time.line, title: shorten(title), day })
   }
   return starts

@@ -33,7 +33,7 @@ export function timeReader(
     count += 1
     return floating
   }
-  const one = (content: ContentLine, text: string, title: string, beside?: LocalZone): IcsTime | null => {
+  const readTime = (content: ContentLine, text: string, title: string, beside?: LocalZone): IcsTime | null => {
     const stamp = readStamp(text)
     if (!stamp) {
       tell(content.line, "time_unreadable", { text: shorten(text, 30), title: shorten(title) })
@@ -49,11 +49,11 @@ export function timeReader(
     return null
   }
   return {
-    time: (content, title, beside) => one(content, content.value, title, beside),
+    time: (content, title, beside) => readTime(content, content.value, title, beside),
     list: (content, title, beside) =>
       content.value.split(",").flatMap((value) => {
         const [start = "", rest = ""] = value.split("/")
-        const time = one(content, start, title, beside)
+        const time = readTime(content, start, title, beside)
         return time ? [{ time, rest }] : []
       }),
     assumed: () => ({ line, count }),

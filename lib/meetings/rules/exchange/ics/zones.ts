@@ -11,8 +11,8 @@ type Observance = { start: Wall; from: number; to: number; rule: string | null; 
 
 /** Seconds, which only historic offsets have, are dropped. */
 function offsetOf(component: Component, name: string): number | null {
-  const said = property(component, name)?.value.trim().slice(0, 5) ?? ""
-  return /^[+-]\d{4}$/.test(said) ? offsetMinutes(said) : null
+  const offset = property(component, name)?.value.trim().slice(0, 5) ?? ""
+  return /^[+-]\d{4}$/.test(offset) ? offsetMinutes(offset) : null
 }
 
 function observanceOf(component: Component): Observance | null {
@@ -36,7 +36,10 @@ function lastOnset({ start, rule, dates, from }: Observance, wall: Wall): Wall |
     const found = occurrences(read, start, { from: wall - 400 * DAY, to: wall })
     if (typeof found === "object") onsets.push(...found)
   }
-  return onsets.reduce<Wall | null>((last, one) => (one <= wall && (last === null || one > last) ? one : last), null)
+  return onsets.reduce<Wall | null>(
+    (last, onset) => (onset <= wall && (last === null || onset > last) ? onset : last),
+    null,
+  )
 }
 
 /** A zone defined in the file (VTIMEZONE), for names the program does not know. */

@@ -38,9 +38,9 @@ export type OutgoingMeeting = {
 export type TimedMeeting = OutgoingMeeting & { from: number; to: number }
 
 /** The meetings a programme contains: scheduled, not cancelled, by time. */
-const held = ({ meetings }: Outgoing): TimedMeeting[] =>
+const timedMeetings = ({ meetings }: Outgoing): TimedMeeting[] =>
   meetings
-    .filter((one): one is TimedMeeting => one.from !== null && one.to !== null && !one.cancelled)
+    .filter((meeting): meeting is TimedMeeting => meeting.from !== null && meeting.to !== null && !meeting.cancelled)
     .sort((a, b) => a.from - b.from || a.to - b.to || (a.id < b.id ? -1 : 1))
 
 const pad = (n: number): string => String(n).padStart(2, "0")
@@ -70,7 +70,7 @@ export function outgoingDays(
   plan: Outgoing,
   dayBounds: (others: readonly string[]) => readonly { iso: string; from: number; to: number }[],
 ): OutgoingDay[] {
-  const meetings = held(plan)
+  const meetings = timedMeetings(plan)
   const dayFor = ({ from }: TimedMeeting): string => dayOf(fromMinutes(from), plan.zone)
   const days = dayBounds(meetings.map(dayFor)).map((day): OutgoingDay => ({ ...day, rooms: new Map() }))
   for (const [index, meeting] of meetings.entries()) {
@@ -91,7 +91,7 @@ export const isUuid = (text: string): boolean => /^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4
 /** Numbers the people of a plan. A person has the same number throughout a file. */
 export function personNumbers(plan: Outgoing): Map<string, number> {
   const numbers = new Map<string, number>()
-  for (const { speakers } of held(plan))
+  for (const { speakers } of timedMeetings(plan))
     for (const { id } of speakers) if (!numbers.has(id)) numbers.set(id, numbers.size + 1)
   return numbers
 }

@@ -25,7 +25,7 @@ const nothing = (): CellMeeting => ({ title: "", time: "", half: "", room: "", s
 const LABELLED = /^([^:：\s\d]{2,6})\s*[:：]\s*(\S.*)$/su
 const FIELD_OF = new Map(
   SCHEDULE_FIELDS.flatMap(({ key, synonyms }) => {
-    const part = PARTS.find((one) => one === key)
+    const part = PARTS.find((known) => known === key)
     return part ? synonyms.map((word) => [normaliseHeader(word), part] as const) : []
   }),
 )
@@ -104,7 +104,7 @@ class CellReader {
   fromBrackets(title: string, into: CellMeeting): string {
     const [, before = "", inside = ""] = BEHIND.exec(title) ?? []
     const rest: string[] = []
-    for (const part of inside.split(/[,，;；]/).map((one) => one.trim())) {
+    for (const part of inside.split(/[,，;；]/).map((piece) => piece.trim())) {
       const key = this.partOf(part)
       if (!key) rest.push(part)
       else if (key === "room") into.room = phrases([into.room, part], "zh-CN")
@@ -176,7 +176,9 @@ export function meetingsIn(text: string, when: WhenReader, isRoom: (text: string
   if (lines.length > MOST_LINES) return [{ ...nothing(), title: text }]
   const reader = new CellReader(when, isRoom)
   for (const line of lines) reader.line(line)
-  return reader.all.map((one) =>
-    one.title !== "" ? one : { ...one, title: one.scope || one.room || one.note || text.trim().slice(0, 200) },
+  return reader.all.map((meeting) =>
+    meeting.title !== ""
+      ? meeting
+      : { ...meeting, title: meeting.scope || meeting.room || meeting.note || text.trim().slice(0, 200) },
   )
 }

@@ -26,7 +26,9 @@ const MOST_HEADS = 3
 
 /** 内容 may be a title and a note: the first field counts. */
 const FIELD_OF = new Map(
-  [...SCHEDULE_FIELDS].reverse().flatMap(({ key, synonyms }) => synonyms.map((one) => [normaliseHeader(one), key])),
+  [...SCHEDULE_FIELDS]
+    .reverse()
+    .flatMap(({ key, synonyms }) => synonyms.map((synonym) => [normaliseHeader(synonym), key])),
 )
 const fieldNamed = (cell: Cell | undefined): string | undefined => FIELD_OF.get(normaliseHeader(textOf(cell)))
 const ASIDE = new Set(["note", "dress", "state", "code", "weekday", "chair"])
@@ -106,9 +108,9 @@ function labelOf(view: SheetView, column: number, edges: Edges): Label {
   const { head, body, axis } = edges
   const levels: (Label | null)[] = []
   for (let row = head; row < body; row++) {
-    const own = axis.findLast((one) => one <= column && view.text(row, one) !== "")
+    const own = axis.findLast((label) => label <= column && view.text(row, label) !== "")
     if (own === undefined) continue
-    const texts = axis.flatMap((one) => view.text(row, one) || [])
+    const texts = axis.flatMap((label) => view.text(row, label) || [])
     const kind = kindOfLabels(texts, cornerOf(view, edges))
     const text = view.text(row, own)
     levels.push(view.when(row, own) ?? (kind === "place" ? { place: withoutSize(text) } : { [kind]: text }))

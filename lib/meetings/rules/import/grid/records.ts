@@ -107,8 +107,9 @@ class GridReader {
     const same = JSON.stringify(label)
     // Pieces stand in the order of their rows: those further up are not looked at.
     let index = this.pieces.length - 1
-    const isNext = (one: Piece): boolean =>
-      (one.row === row && one.column === column - 1) || (one.row === row - 1 && one.column === column)
+    const isNext = (neighbour: Piece): boolean =>
+      (neighbour.row === row && neighbour.column === column - 1) ||
+      (neighbour.row === row - 1 && neighbour.column === column)
     while ((this.pieces[index]?.row ?? -1) >= row - 1 && !isNext(this.pieces[index] as Piece)) index -= 1
     const other = (this.pieces[index]?.row ?? -1) >= row - 1 ? this.pieces[index] : undefined
     if (!other || other.places.length > 0 || JSON.stringify(other.label) !== same) return false
@@ -151,7 +152,7 @@ class GridReader {
 function joined(
   pieces: readonly Piece[],
   keyOf: (piece: Piece) => readonly unknown[],
-  join: (one: Piece, other: Piece) => Piece | null,
+  join: (first: Piece, other: Piece) => Piece | null,
 ): Piece[] {
   const all: Piece[] = []
   const known = new Map<string, number>()
@@ -159,8 +160,8 @@ function joined(
     const key = JSON.stringify(keyOf(piece))
     const index = known.get(key)
     const before = index === undefined ? undefined : all[index]
-    const one = before && join(before, piece)
-    if (one && index !== undefined) all[index] = one
+    const merged = before && join(before, piece)
+    if (merged && index !== undefined) all[index] = merged
     else {
       known.set(key, all.length)
       all.push(piece)
@@ -169,7 +170,7 @@ function joined(
   return all
 }
 
-const united = (one: readonly string[], other: readonly string[]): string[] => [...new Set([...one, ...other])]
+const united = (first: readonly string[], other: readonly string[]): string[] => [...new Set([...first, ...other])]
 const dayIn = ({ label }: Piece): string => `${label.day ?? ""}|${label.half ?? ""}`
 
 /**
@@ -179,23 +180,25 @@ const dayIn = ({ label }: Piece): string => `${label.day ?? ""}|${label.half ?? 
 function meetingsOf(pieces: readonly Piece[]): Piece[] {
   const longer = joined(
     pieces,
-    (one) => [one.title, one.time, one.note, one.label.day, one.places, one.people],
-    (one, other) => {
-      if (one.slot === null || other.slot === null) return null
-      if (one.time !== "") return one.source === other.source ? one : null
-      return one.slot.to === other.slot.from ? { ...one, slot: { from: one.slot.from, to: other.slot.to } } : null
+    (piece) => [piece.title, piece.time, piece.note, piece.label.day, piece.places, piece.people],
+    (first, other) => {
+      if (first.slot === null || other.slot === null) return null
+      if (first.time !== "") return first.source === other.source ? first : null
+      return first.slot.to === other.slot.from ? { ...first, slot: { from: first.slot.from, to: other.slot.to } } : null
     },
   )
   const wider = joined(
     longer,
-    (one) => [one.source, one.title, one.time, dayIn(one), one.slot, one.people],
-    (one, other) => ({ ...one, places: united(one.places, other.places) }),
+    (piece) => [piece.source, piece.title, piece.time, dayIn(piece), piece.slot, piece.people],
+    (first, other) => ({ ...first, places: united(first.places, other.places) }),
   )
   return joined(
     wider,
-    (one) => [one.title, one.time, dayIn(one), one.slot, one.places],
-    (one, other) =>
-      one.people.length > 0 && other.people.length > 0 ? { ...one, people: united(one.people, other.people) } : null,
+    (piece) => [piece.title, piece.time, dayIn(piece), piece.slot, piece.places],
+    (first, other) =>
+      first.people.length > 0 && other.people.length > 0
+        ? { ...first, people: united(first.people, other.people) }
+        : null,
   )
 }
 
@@ -203,7 +206,9 @@ function meetingsOf(pieces: readonly Piece[]): Piece[] {
 function withNames(pieces: readonly Piece[]): readonly Piece[] {
   const named = pieces.filter(({ title }) => onlyNames(title))
   if (named.length * 3 < pieces.length * 2) return pieces
-  return pieces.map((one) => (onlyNames(one.title) ? { ...one, people: united(one.people, [one.title]) } : one))
+  return pieces.map((piece) =>
+    onlyNames(piece.title) ? { ...piece, people: united(piece.people, [piece.title]) } : piece,
+  )
 }
 
 /**

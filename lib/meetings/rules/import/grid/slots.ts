@@ -34,7 +34,7 @@ const WIDEST_STEP = 120
 function stepOf(starts: readonly number[]): number | null {
   const steps = starts.slice(1).map((start, index) => start - (starts[index] ?? 0))
   const step = Math.min(...steps)
-  const regular = steps.filter((one) => one === step).length * 2 >= steps.length
+  const regular = steps.filter((other) => other === step).length * 2 >= steps.length
   return steps.length > 1 && regular && step > 0 && step <= WIDEST_STEP ? step : null
 }
 

@@ -28,12 +28,12 @@ const NUMERALS = "〇一二三四五六七八九十"
 export function sessionIn(text: string): number | null {
   const plain = text.normalize("NFKC").trim()
   if (/^\d{1,2}$/.test(plain)) return Number(plain)
-  const said =
+  const numeral =
     /(\d{1,2}|[一二三四五六七八九十]{1,2})\s*次/u.exec(plain)?.[1] ??
     (/^[一二三四五六七八九十]{1,2}$/u.test(plain) ? plain : "")
-  if (said === "") return null
-  if (/^\d+$/.test(said)) return Number(said)
-  const [first = "", second = ""] = [...said]
+  if (numeral === "") return null
+  if (/^\d+$/.test(numeral)) return Number(numeral)
+  const [first = "", second = ""] = [...numeral]
   if (second === "") return NUMERALS.indexOf(first)
   return first === "十" ? 10 + NUMERALS.indexOf(second) : null
 }

@@ -29,7 +29,7 @@ export function matchRow(
   if (named) return { person: named }
   // 王凯（山东）: the text in brackets works like the delegation column.
   const group =
-    row.group || annotation.split(/[，,、]/u).find((part) => bearers.some((one) => isGroup(one, part))) || ""
+    row.group || annotation.split(/[，,、]/u).find((part) => bearers.some((bearer) => isGroup(bearer, part))) || ""
   const inGroup = group === "" ? bearers : bearers.filter((person) => isGroup(person, group))
   const inUnit = inGroup.length > 1 && row.unit !== "" ? inGroup.filter(({ unit }) => unit === row.unit) : inGroup
   const [only, another] = inUnit

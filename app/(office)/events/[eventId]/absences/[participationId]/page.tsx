@@ -61,9 +61,15 @@ export default async function PersonAbsencesPage({
       </>
     )
   }
-  const decided = desk.decisions.map((one) => ({
-    key: one.id,
-    cells: [one.decidedOn, t(`outcome.${one.outcome}`), one.deciders, one.statement, one.byName],
+  const decided = desk.decisions.map((decision) => ({
+    key: decision.id,
+    cells: [
+      decision.decidedOn,
+      t(`outcome.${decision.outcome}`),
+      decision.deciders,
+      decision.statement,
+      decision.byName,
+    ],
   }))
   return (
     <>
@@ -102,7 +108,7 @@ export default async function PersonAbsencesPage({
                   maxLength={4000}
                 />
                 <SelectField name="outcome" label={t("decide.outcome")}>
-                  {optionsFor(DECISION_OUTCOMES, (one) => t(`outcome.${one}`))}
+                  {optionsFor(DECISION_OUTCOMES, (outcome) => t(`outcome.${outcome}`))}
                 </SelectField>
                 <TextField name="deciders" label={t("decide.deciders")} maxLength={200} />
                 <TextField name="decidedOn" type="date" label={t("column.date")} defaultValue={desk.today} required />

@@ -105,8 +105,8 @@ export default async function RegisterPage({ params, searchParams }: Props) {
           <SelectField name="standing" label={t("column.standing")} defaultValue={standing}>
             <option value="">{t("book.all")}</option>
             {optionsFor(
-              DAY_STANDINGS.filter((one) => lines.some((line) => line.standing === one)),
-              (one) => common(`standing.${one}`),
+              DAY_STANDINGS.filter((candidate) => lines.some((line) => line.standing === candidate)),
+              (choice) => common(`standing.${choice}`),
             )}
           </SelectField>
           <Button type="submit">{t("book.search")}</Button>

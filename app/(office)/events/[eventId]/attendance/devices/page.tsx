@@ -39,7 +39,7 @@ export default async function DevicesPage({ params }: { params: Promise<{ eventI
       <strong key="door">{door}</strong>,
       name,
       t("meetingList", {
-        first: found.meetings.find((one) => meetingIds.includes(one.id))?.title ?? "",
+        first: found.meetings.find((meeting) => meetingIds.includes(meeting.id))?.title ?? "",
         count: meetingIds.length,
       }),
       <Badge key="state" mark tone={TONES[state]}>

@@ -26,7 +26,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
   const inOffice = (at: Date) =>
     deputiesInOffice(event.settings.deputiesInOffice, deputies.length, outOfOffice(mandates, at))
   const rows = mandates.map(({ id, participationId, at, cause, basis }) => {
-    const name = deputies.find((one) => one.id === participationId)?.name
+    const name = deputies.find((deputy) => deputy.id === participationId)?.name
     const remove = (
       <FormDialog
         key="remove"

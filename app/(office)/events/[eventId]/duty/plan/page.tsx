@@ -94,11 +94,12 @@ export default async function PlanDutyPage({ params, searchParams }: Props) {
   const { event, facts, nameOf } = desk
   const wish = rosterWish.safeParse(await searchParams).data
   const given = wish ?? { from: event.startsOn, to: event.endsOn, leader: "08:00", staff: "08:00 20:00" }
-  const members = (role: DutyRole): string[] => facts.members.flatMap((one) => (one.role === role ? one.id : []))
+  const members = (role: DutyRole): string[] =>
+    facts.members.flatMap((member) => (member.role === role ? member.id : []))
   const things = desk.leaders.map(({ id, name, groupName }) => ({
     id,
     name,
-    group: desk.staff.some((one) => one.id === id) ? groupName || "—" : t("ranked"),
+    group: desk.staff.some((member) => member.id === id) ? groupName || "—" : t("ranked"),
   }))
   return (
     <>

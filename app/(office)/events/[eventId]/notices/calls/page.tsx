@@ -82,7 +82,7 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
         {desk.count === 0 ? <EmptyState title={t("none")} /> : null}
         {desk.rows.map((row) => {
           const { recipientId, name, phone, caller, tries, nextAt } = row
-          const mine = caller?.authorId === actor.id
+          const isOwnCall = caller?.authorId === actor.id
           const history = tries
             .slice(0, 3)
             .map(
@@ -94,7 +94,7 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
               key={recipientId}
               className={classNames(
                 "flex flex-wrap items-center gap-2 border-line-2 border-b px-4 py-2",
-                mine && "bg-blue-soft",
+                isOwnCall && "bg-blue-soft",
               )}
             >
               <div className="min-w-0 flex-1 basis-48">
@@ -102,7 +102,7 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
                 <span className="text-ink-2">
                   {row.groupName || row.unit} {row.duty}
                 </span>{" "}
-                {mine && phone ? (
+                {isOwnCall && phone ? (
                   <a href={`tel:${phone}`} className="font-bold text-[20px] text-blue underline">
                     {phone}
                   </a>
@@ -115,14 +115,14 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
                 {nextAt ? <Badge>{t("nextAt", { time: timeOf(nextAt, zone) })}</Badge> : null}
                 <p className="m-0 whitespace-pre-line text-[14px] text-ink-2">
                   {[
-                    ...(mine
+                    ...(isOwnCall
                       ? row.changes.map((change) => changeWords(change, wordsFor(locale, "changes"), zone, locale))
                       : []),
                     ...history,
                   ].join("\n")}
                 </p>
               </div>
-              {mine ? (
+              {isOwnCall ? (
                 <CallResults eventId={eventId} row={row} />
               ) : caller ? (
                 <Badge tone="blue">{t("calledBy", { name: caller.authorName })}</Badge>

@@ -96,7 +96,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                   key: channel,
                   cells: [
                     t(`kinds.${channel}`),
-                    ...DELIVERY_STATES.map((state) => own.find((one) => one.state === state)?.count ?? 0),
+                    ...DELIVERY_STATES.map((state) => own.find((tally) => tally.state === state)?.count ?? 0),
                   ],
                 }))}
               />
@@ -140,16 +140,17 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
             </Panel>
           </div>
           <Panel title={t("rounds")}>
-            {desk.rounds.map((one) => (
+            {desk.rounds.map((round) => (
               <Link
-                key={one.round}
-                href={`?${new URLSearchParams({ round: one.round })}`}
-                aria-current={one === shown}
+                key={round.round}
+                href={`?${new URLSearchParams({ round: round.round })}`}
+                aria-current={round === shown}
                 className="block border-line-2 border-b px-4 py-2 text-[14px] text-ink no-underline aria-[current=true]:bg-paper-2"
               >
-                {one.title}
+                {round.title}
                 <span className="block text-ink-2">
-                  {when(one.at)} · {one.count} {one.nextAt && `· ${t(one.paused ? "paused" : "states.waiting")}`}
+                  {when(round.at)} · {round.count}{" "}
+                  {round.nextAt && `· ${t(round.paused ? "paused" : "states.waiting")}`}
                 </span>
               </Link>
             ))}

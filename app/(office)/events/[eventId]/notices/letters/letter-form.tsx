@@ -75,13 +75,13 @@ export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.o
         ))}
       </FieldGroup>
       <FieldGroup legend={t("categories")} least={120}>
-        {CATEGORIES.map((one) => (
+        {CATEGORIES.map((category) => (
           <CheckField
-            key={one}
+            key={category}
             name="fields.categories[]"
-            value={one}
-            label={people(`category.${one}`)}
-            defaultChecked={letter.categories.includes(one)}
+            value={category}
+            label={people(`category.${category}`)}
+            defaultChecked={letter.categories.includes(category)}
           />
         ))}
       </FieldGroup>

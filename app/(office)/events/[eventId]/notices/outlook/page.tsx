@@ -38,10 +38,10 @@ export default async function OutlookPage({ params }: NoticePageProps) {
       >
         <PlainTable
           label={t(`by.${by}`)}
-          columns={[t(by), ...TALLY_COLUMNS.map((one) => t(`totals.${one}`))]}
+          columns={[t(by), ...TALLY_COLUMNS.map((column) => t(`totals.${column}`))]}
           rows={tallies.slice(0, UNITS_SHOWN).map((tally) => ({
             key: tally.groupId ?? "",
-            cells: [tally.groupId, ...TALLY_COLUMNS.map((one) => tally[one])],
+            cells: [tally.groupId, ...TALLY_COLUMNS.map((column) => tally[column])],
           }))}
         />
       </Panel>

@@ -71,7 +71,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
                 {offered.map((kind, at) => (
                   <SelectField key={kind} name="channels[]" label={t("choice", { number: at + 1 })} defaultValue={kind}>
                     <option value="">{t("unused")}</option>
-                    {optionsFor(offered, (one) => t(`kinds.${one}`))}
+                    {optionsFor(offered, (channel) => t(`kinds.${channel}`))}
                   </SelectField>
                 ))}
               </FieldGroup>

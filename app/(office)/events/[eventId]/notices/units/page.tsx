@@ -61,7 +61,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     ...(members?.map(({ id }) => id) ?? []),
   ])
   const agentOf = (name: string, role: string): string =>
-    agents.find((one) => one.unit === name && one.role === role)?.participationId ?? ""
+    agents.find((agent) => agent.unit === name && agent.role === role)?.participationId ?? ""
   const runs = mayRunEvent(actor, desk.membership)
   const paper = `/api/events/${eventId}/documents/receipt?unit=`
   const columns = [...TALLY_COLUMNS, "along", "nights"] as const
@@ -80,7 +80,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
             {name}
           </Link>,
           nameOf(agentOf(name, "liaison")) || "—",
-          ...columns.map((one) => totals[one]),
+          ...columns.map((column) => totals[column]),
         ],
       }
     })
@@ -121,7 +121,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
                       name="participationId"
                       label={t(`roles.${role}`)}
                       empty={t("nobody")}
-                      staff={[...leaders.filter(({ id }) => members.some((one) => one.id === id)), ...staff]}
+                      staff={[...leaders.filter(({ id }) => members.some((member) => member.id === id)), ...staff]}
                       defaultValue={agentOf(unit, role)}
                     />
                   </TellingDialog>
@@ -151,7 +151,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
       >
         <PlainTable
           label={t("all")}
-          columns={[t("unit"), t("roles.liaison"), ...columns.map((one) => t(`totals.${one}`))]}
+          columns={[t("unit"), t("roles.liaison"), ...columns.map((column) => t(`totals.${column}`))]}
           rows={rows}
         />
       </Panel>

@@ -52,11 +52,13 @@ export function GroupDialog({
           <SelectField
             label={t("groups.kind")}
             value={kind}
-            onChange={(event) => setKind(GROUP_KINDS.find((one) => one === event.target.value) ?? "DELEGATION")}
+            onChange={(event) =>
+              setKind(GROUP_KINDS.find((candidate) => candidate === event.target.value) ?? "DELEGATION")
+            }
           >
-            {GROUP_KINDS.map((one) => (
-              <option key={one} value={one}>
-                {t(`kind.${one}`)}
+            {GROUP_KINDS.map((choice) => (
+              <option key={choice} value={choice}>
+                {t(`kind.${choice}`)}
               </option>
             ))}
           </SelectField>

@@ -60,7 +60,7 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
   const before = a || (shown[shown.findIndex(({ id }) => id === b) - 1]?.id ?? "")
   const [first, second] = [before, b].map((id) => participants.find((person) => person.id === id))
   const why = first && second && first.id !== second.id ? whyBefore(first, second, settings) : null
-  const rule = STROKE_RULES.find((one) => one === compare && one !== settings.strokeRule) ?? null
+  const rule = STROKE_RULES.find((candidate) => candidate === compare && candidate !== settings.strokeRule) ?? null
   const kept = new URLSearchParams({ ...(group ? { group } : {}), ...(rule ? { compare: rule } : {}) })
   const pages = Math.max(1, Math.ceil(shown.length / PAGE_SIZE))
   // Without a page in the address: where the person asked about stands.
@@ -101,7 +101,9 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
               aside={t("page.count", { count: shown.length })}
               actions={
                 <OrderChoices
-                  groups={found.groups.filter((one) => participants.some((person) => person.groupId === one.id))}
+                  groups={found.groups.filter((candidate) =>
+                    participants.some((person) => person.groupId === candidate.id),
+                  )}
                   group={group}
                   present={settings.strokeRule}
                   compare={rule ?? ""}

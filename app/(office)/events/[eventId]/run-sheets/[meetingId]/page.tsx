@@ -42,7 +42,7 @@ export default async function RunSheetPage({ params }: { params: Promise<Meeting
       fixed={{ eventId, meetingId, revision: sheet?.revision ?? null }}
     >
       <SelectField name="template" label={t("template")} defaultValue={templateForMeeting(meeting)}>
-        {optionsFor(SCRIPT_TEMPLATES, (one) => t(`templates.${one}`))}
+        {optionsFor(SCRIPT_TEMPLATES, (template) => t(`templates.${template}`))}
       </SelectField>
     </FormDialog>
   )

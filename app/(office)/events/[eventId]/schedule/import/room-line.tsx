@@ -47,17 +47,17 @@ export function RoomLine({ room, venues, known, choosing }: Props) {
         {venues.length > 0 ? <option value="new">{t("new")}</option> : null}
         {near.length > 0 ? (
           <optgroup label={t("nearest")}>
-            {near.map((one) => (
-              <option key={one.id} value={one.id}>
-                {one.title}
+            {near.map((offered) => (
+              <option key={offered.id} value={offered.id}>
+                {offered.title}
               </option>
             ))}
           </optgroup>
         ) : null}
         <optgroup label={t("known")}>
-          {others.map((one) => (
-            <option key={one.id} value={one.id}>
-              {one.title}
+          {others.map((offered) => (
+            <option key={offered.id} value={offered.id}>
+              {offered.title}
             </option>
           ))}
         </optgroup>

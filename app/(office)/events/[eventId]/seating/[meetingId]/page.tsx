@@ -180,7 +180,7 @@ async function comparedWith(
   versions: readonly { value: string; title: string }[],
   value: string | string[] | undefined,
 ): Promise<ComparedWith | null> {
-  const version = versions.find((one) => one.value === value)
+  const version = versions.find((candidate) => candidate.value === value)
   if (!version) return null
   const [kind = "", id = ""] = version.value.split(":")
   const seats =
@@ -205,7 +205,7 @@ async function previewFigures(...ask: Parameters<typeof arrangePreview>): Promis
     seating: moves.filter((move) => move.from === null).length,
     leaving: moves.filter((move) => move.to === null).length,
     kept: preview.kept,
-    unseated: preview.unseated.map((one) => one.name),
+    unseated: preview.unseated.map((person) => person.name),
     notes: preview.notes,
     broken: preview.verdicts.flatMap(({ constraintId, hard, holds, participationIds: ids, seatIds }) =>
       holds ? [] : [{ constraintId, hard, people: ids.length, places: seatIds.length, ids: ids.slice(0, NAMED) }],

@@ -52,7 +52,7 @@ export default async function TemplatesPage({ params }: { params: Promise<{ even
                     hideLabel={at > 0}
                     empty={t("nobody")}
                     staff={role === "leader" ? found.leaders : found.staff}
-                    defaultValue={leads.find((one) => one.area === area)?.[`${role}Id`] ?? ""}
+                    defaultValue={leads.find((lead) => lead.area === area)?.[`${role}Id`] ?? ""}
                   />
                 ))}
               </div>

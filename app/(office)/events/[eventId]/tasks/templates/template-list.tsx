@@ -22,7 +22,7 @@ type Props = {
 export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
   const t = useTranslations("tasks")
   const locale = useLocale()
-  const [told, setTold] = useState<{ title: string; notes: readonly Sentence[] } | null>(null)
+  const [applied, setTold] = useState<{ title: string; notes: readonly Sentence[] } | null>(null)
   const tell =
     (key: "applied" | "saved") =>
     ({ tasks, notes }: { tasks: number; notes: readonly Sentence[] }) =>
@@ -87,9 +87,9 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
           ))}
         </ul>
       </Panel>
-      {told ? (
-        <Callout tone={told.notes.length > 0 ? "amber" : "pine"} title={told.title}>
-          {[...new Set(told.notes.map((note) => sentenceText(t, note, { locale, zone: "UTC" })))].map((text) => (
+      {applied ? (
+        <Callout tone={applied.notes.length > 0 ? "amber" : "pine"} title={applied.title}>
+          {[...new Set(applied.notes.map((note) => sentenceText(t, note, { locale, zone: "UTC" })))].map((text) => (
             <p key={text} className="m-0">
               {text}
             </p>

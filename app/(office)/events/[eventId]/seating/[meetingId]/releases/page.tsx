@@ -39,14 +39,14 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
   const { eventId, meetingId } = await params
   const asked = await searchParams
   const stateOf = (value: unknown): SeatState | null => seatState.safeParse(value).data ?? null
-  const order: ReadingOrder = READING_ORDERS.find((one) => one === asked.order) ?? "fromLeft"
+  const order: ReadingOrder = READING_ORDERS.find((candidate) => candidate === asked.order) ?? "fromLeft"
   const desk = await releaseDesk(actor, eventId, meetingId, {
     from: stateOf(asked.from),
     to: stateOf(asked.to),
     order,
   })
   const t = await getTranslations("releases")
-  const here = `/events/${eventId}/seating/${meetingId}`
+  const planPath = `/events/${eventId}/seating/${meetingId}`
   if (!desk) {
     if (!(await seatingPlanFor(actor, eventId, meetingId))) notFound()
     return (
@@ -56,7 +56,7 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
           <EmptyState
             title={t("noPlan.title")}
             action={
-              <LinkButton tone="primary" href={here}>
+              <LinkButton tone="primary" href={planPath}>
                 {t("noPlan.action")}
               </LinkButton>
             }
@@ -119,13 +119,13 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
           comparison={desk.comparison}
           actions={
             compared ? (
-              <LinkButton size="sm" href={`${here}/releases`}>
+              <LinkButton size="sm" href={`${planPath}/releases`}>
                 {t("changes.back")}
               </LinkButton>
             ) : undefined
           }
         />
-        <ReadingPanel desk={desk} order={order} here={`${here}/releases`} mayPrint={mayTakeFiles(actor)} />
+        <ReadingPanel desk={desk} order={order} here={`${planPath}/releases`} mayPrint={mayTakeFiles(actor)} />
         <ReleaseHistory desk={desk} />
       </div>
     </>
