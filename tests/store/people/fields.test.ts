@@ -19,8 +19,8 @@ beforeAll(async () => {
   eventId = await makeEvent({ user: organiser }, { user: door })
 })
 
-/** Columns that tie rows together. */
-const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported"]
+/** Columns that tie rows together, or that only the program keeps. */
+const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported", "unlistedAt"]
 
 it("every column of a person has its entry in the table of fields", async () => {
   const columns = await db().$queryRaw<{ table: string; name: string }[]>`
