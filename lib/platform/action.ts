@@ -24,17 +24,18 @@ export function formAction<S extends z.ZodType, T, R extends Refusal>(
   afterwards?: (ask: z.output<S>, value: T) => void,
 ): (input: z.input<S>) => Promise<Outcome<T, R | BadInput | NotSignedIn | Undone["refusal"] | Unreadable | NotSaved>> {
   return async (input) => {
-    const actor = await currentActor()
-    if (!actor) return refuse({ code: "not_signed_in" })
-    const read = readInput(schema, input)
-    if (!read.ok) return read
+    let actor: UserActor | null = null
     try {
+      actor = await currentActor()
+      if (!actor) return refuse({ code: "not_signed_in" })
+      const read = readInput(schema, input)
+      if (!read.ok) return read
       const outcome = await handler(actor, read.value)
       if (outcome.ok) afterwards?.(read.value, outcome.value)
       return outcome
     } catch (error) {
       if (error instanceof Undone) return refuse(error.refusal)
-      log.error("action_failed", { action: name, actor: actor.id, error })
+      log.error("action_failed", { action: name, actor: actor?.id, error })
       return refuseTrouble(error)
     }
   }

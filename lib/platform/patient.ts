@@ -1,6 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises"
 import type { PrismaPg } from "@prisma/adapter-pg"
 import { type Breakdown, breakdownOf } from "./db-errors"
+import { reasonOf } from "./log"
+import { PerhapsSaved } from "./trouble"
 
 /** A database that was restarted answers again within seconds; after ten, people want to know (milliseconds). */
 const WAITS = [100, 200, 400, 800, 1500, 3000, 4000]
@@ -18,6 +20,17 @@ async function patiently<T>(work: () => Promise<T>, repeatable: readonly Breakdo
   return work()
 }
 
+function reads(sql: string): boolean {
+  const first = /^\s*(?:\/\* \w+ \*\/\s*)?(\w+)/.exec(sql)?.[1]?.toUpperCase()
+  return first === "SELECT" || (first === "WITH" && !/\b(?:INSERT|UPDATE|DELETE)\b/i.test(sql))
+}
+
+/** For a statement that commits by itself: when the connection ends under it, nobody knows whether it did. */
+const writeOnce = <T>(work: () => Promise<T>): Promise<T> =>
+  patiently(work, ["away"]).catch((error) => {
+    throw breakdownOf(error) === "lost" ? new PerhapsSaved(reasonOf(error)) : error
+  })
+
 /**
  * Wraps the adapter so that questions wait while the database restarts or has no connection left. What was not taken is
  * put again; what may have been carried out only if it reads. Questions inside a transaction are not repeated here
@@ -28,10 +41,11 @@ export function patient(adapter: PrismaPg): PrismaPg {
   adapter.connect = async () => {
     const connected = await connect()
     const { queryRaw, executeRaw, startTransaction } = connected
-    const reads = (sql: string): boolean => /^\s*(\/\* \w+ \*\/\s*)?SELECT\b/i.test(sql)
-    connected.queryRaw = (query) =>
-      patiently(() => queryRaw.call(connected, query), reads(query.sql) ? ["away", "lost"] : ["away"])
-    connected.executeRaw = (query) => patiently(() => executeRaw.call(connected, query), ["away"])
+    connected.queryRaw = (query) => {
+      const ask = () => queryRaw.call(connected, query)
+      return reads(query.sql) ? patiently(ask, ["away", "lost"]) : writeOnce(ask)
+    }
+    connected.executeRaw = (query) => writeOnce(() => executeRaw.call(connected, query))
     connected.startTransaction = (level) => patiently(() => startTransaction.call(connected, level), ["away", "lost"])
     return connected
   }

@@ -2,9 +2,11 @@ import { isReadablePath, refuseParameters, unreadableParameters } from "./addres
 import { Undone } from "./aside/undone"
 import { currentActor } from "./auth"
 import { currentLocale } from "./i18n"
+import { log, reasonOf } from "./log"
 import { wordsFor } from "./messages"
 import { isFromOwnPages } from "./own-origin"
 import { bodyWithin } from "./request-body"
+import { troubleCode } from "./trouble"
 
 type Door = {
   /** Largest body in bytes. Without it the handler gets none. */
@@ -22,11 +24,13 @@ type Handler<C> = (request: Request, context: C) => Promise<Response>
 const doors = new WeakMap<object, Door>()
 const refused = (status: number): Response => new Response(null, { status, headers: { "Cache-Control": "no-store" } })
 
-/** One sentence for a user whose file was not made. */
-async function refuseUndone(error: unknown): Promise<Response> {
-  if (!(error instanceof Undone)) throw error
-  return new Response(wordsFor(await currentLocale(), "refusals")(error.refusal.code), {
-    status: error.refusal.code === "took_too_long" ? 503 : 429,
+/** One sentence for a user whose work was not done, or met trouble with the database. Other errors are rethrown. */
+async function refuseInWords(error: unknown): Promise<Response> {
+  const code = error instanceof Undone ? error.refusal.code : troubleCode(error)
+  if (!code) throw error
+  if (!(error instanceof Undone)) log.error("route_failed", { reason: reasonOf(error) })
+  return new Response(wordsFor(await currentLocale(), "refusals")(code), {
+    status: error instanceof Undone && code !== "took_too_long" ? 429 : 503,
     headers: { "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store", "Retry-After": "10" },
   })
 }
@@ -34,23 +38,25 @@ async function refuseUndone(error: unknown): Promise<Response> {
 /**
  * Creates a route handler: the one door for all of them, as `formAction` is for actions. Refuses other sites (403), unreadable
  * addresses (404, 400 with the names of the parameters), and bodies that are too large (413) or too slow (408) before they are in
- * memory. `handler` gets the request with its body read. Users who ask for too much at once are told so (429).
+ * memory. `handler` gets the request with its body read. Users who ask for too much at once are told so (429),
+ * and everybody when the database is in trouble (503).
  */
 export function route<C>(door: Door, handler: Handler<C>): Handler<C> {
-  const guarded: Handler<C> = async (request, context) => {
+  const admit: Handler<C> = async (request, context) => {
     const { pathname, searchParams } = new URL(request.url)
     if (!isReadablePath(pathname)) return refused(404)
     const fields = unreadableParameters(searchParams)
     if (fields.length > 0) return refuseParameters(fields)
     if (door.writes && !isFromOwnPages(request.headers)) return refused(403)
     if (door.signedIn && !(await currentActor())) return refused(401)
-    if (request.method === "GET" || request.method === "HEAD") return handler(request, context).catch(refuseUndone)
+    if (request.method === "GET" || request.method === "HEAD") return handler(request, context)
     const body = await bodyWithin(request, { bytes: door.bytes ?? 0, seconds: door.seconds ?? 15 })
     if (typeof body === "number") return refused(body)
     const { url, method, headers } = request
     const read = new Request(url, { method, headers, body: body.byteLength > 0 ? body : null })
-    return handler(read, context).catch(refuseUndone)
+    return handler(read, context)
   }
+  const guarded: Handler<C> = (request, context) => admit(request, context).catch(refuseInWords)
   doors.set(guarded, door)
   return guarded
 }

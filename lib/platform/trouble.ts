@@ -13,10 +13,16 @@ const CODES = { away: "database_away", lost: "database_away", full: "disk_full" 
   NotSaved["code"]
 >
 
-/** Turns trouble with the database, and an unreadable record, into refusals that say what was kept. Other errors are rethrown. */
-export function refuseTrouble(error: unknown): { readonly ok: false; readonly refusal: NotSaved | Unreadable } {
+/** The refusal for trouble with the database, which says what was kept. Null for any other error. */
+export function troubleCode(error: unknown): NotSaved["code"] | null {
   // By name: it may come from a process beside the web server (aside.ts).
-  if (error instanceof Error && error.name === "PerhapsSaved") return refuse({ code: "perhaps_saved" })
+  if (error instanceof Error && error.name === "PerhapsSaved") return "perhaps_saved"
   const breakdown = breakdownOf(error)
-  return breakdown ? refuse({ code: CODES[breakdown] }) : refuseUnreadable(error)
+  return breakdown && CODES[breakdown]
+}
+
+/** Turns trouble with the database, and an unreadable record, into refusals. Other errors are rethrown. */
+export function refuseTrouble(error: unknown): { readonly ok: false; readonly refusal: NotSaved | Unreadable } {
+  const code = troubleCode(error)
+  return code ? refuse({ code }) : refuseUnreadable(error)
 }

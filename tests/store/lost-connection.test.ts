@@ -63,11 +63,22 @@ test("when it ends while the database saves, nothing is done again, and the word
   expect([begun, await names()]).toEqual([1, []])
 })
 
-test("what only reads is asked again", async () => {
-  const asked = db().$queryRaw`SELECT 1 AS one FROM pg_sleep(1)`
-  setTimeout(() => void cut(), 200)
-  expect(await asked).toEqual([{ one: 1 }])
+test("a statement that saves by itself is not sent again either, and is not said to have failed", async () => {
+  const saving = db()
+    .$queryRaw`WITH made AS (INSERT INTO "Venue" (id, name) VALUES ('hall', '礼堂') RETURNING id) SELECT id FROM made, pg_sleep(2)`
+  setTimeout(() => void cut(), 500)
+  expect(await saving.catch(refuseTrouble)).toEqual({ ok: false, refusal: { code: "perhaps_saved" } })
+  expect(await names()).toEqual([])
 })
+
+test.each(["SELECT 1 AS one FROM pg_sleep(1)", "WITH slept AS (SELECT pg_sleep(1)) SELECT 1 AS one FROM slept"])(
+  "what only reads is asked again: %s",
+  async (sql) => {
+    const asked = db().$queryRawUnsafe(sql)
+    setTimeout(() => void cut(), 200)
+    expect(await asked).toEqual([{ one: 1 }])
+  },
+)
 
 test("a full disk is told as such, and everything else is a fault of the program", async () => {
   const full = db().$executeRaw`DO $$ BEGIN RAISE EXCEPTION 'could not extend file' USING ERRCODE = '53100'; END $$`
