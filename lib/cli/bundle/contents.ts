@@ -45,6 +45,7 @@ const UNREAD = [
   /^node_modules\/next\/dist\/(?:esm|docs|bundle-analyzer|next-devtools|build\/webpack)\//,
   /^node_modules\/next\/dist\/compiled\/(?:next-devtools|react-dom-experimental|react-server-dom-[a-z]+-experimental)\//,
   /^node_modules\/next\/dist\/compiled\/next-server\/.*(?:\.dev\.js|experimental)/,
+  /^lib\/generated\/prisma\/source\//,
   // Other databases.
   /^node_modules\/@prisma\/client\/runtime\/.*(?:mysql|sqlite|sqlserver|cockroachdb)/,
   // Other builds and the sources of what is loaded.
