@@ -11,9 +11,6 @@ import { currentTextSize } from "./text-size"
 
 type Kept = { readonly state: string; readonly packed: Uint8Array<ArrayBuffer>; readonly tag: string }
 
-/** Others get the page unpacked, and the framework decides how to send it. */
-const TAKES_GZIP = /(?:^|,) ?gzip(?:,|$)/
-
 /** About 4 kB each. */
 const kept = new Recent<Kept>(5000)
 
@@ -35,11 +32,9 @@ export async function keptPage(link: string, asked: Headers): Promise<Response> 
   const headers = {
     ...pageHeaders(),
     "Cache-Control": "private, no-cache",
-    Vary: "Cookie, Accept-Encoding",
+    Vary: "Cookie",
     ETag: page.tag,
   }
   if (asked.get("if-none-match") === page.tag) return new Response(null, { status: 304, headers })
-  return TAKES_GZIP.test(asked.get("accept-encoding") ?? "")
-    ? new Response(page.packed, { headers: { ...headers, "Content-Encoding": "gzip" } })
-    : new Response(gunzipSync(page.packed), { headers })
+  return new Response(gunzipSync(page.packed), { headers })
 }
