@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises"
 import type { BenchLine } from "../bench/line"
+import { middleOf } from "../bench/timed"
 import { postAction } from "../support/post-action"
 import type { Bounds } from "./main"
 import { served, timed, within } from "./served"
@@ -25,6 +26,7 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
     // A server that has just started compiles its first pages.
     for (const link of links) await fetch(product.address + link).then((answer) => answer.text())
     for (let turn = -5; turn < 0; turn++) await edit(turn)
+    const alone = await middleOf(5, () => edit(-6))
     const pages: number[] = []
     const edits: number[] = []
     const refused = new Set<string>()
@@ -56,7 +58,7 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
     const told =
       refused.size > 0
         ? `refused: ${[...refused].join(", ")}`
-        : `${edits.length} edits, p50 ${within(edits, 0.5).toFixed(0)} ms`
+        : `${edits.length} edits, p50 ${within(edits, 0.5).toFixed(0)} ms; without delegates ${alone.toFixed(0)} ms`
     return [
       {
         name: `${delegates} delegates open their links: p95`,
