@@ -45,5 +45,8 @@ export async function writeDatabaseClient(at) {
     banner: { js: 'const fileUrl = require("node:url").pathToFileURL(__filename)' },
   })
   writeFileSync(at(`${FOLDER}/client.js`), CLIENT)
-  writeFileSync(at(`${FOLDER}/client.d.ts`), 'export type * from "./source/client"\nexport { Prisma, PrismaClient } from "./source/client"\n')
+  writeFileSync(
+    at(`${FOLDER}/client.d.ts`),
+    'export type * from "./source/client"\nexport { Prisma, PrismaClient } from "./source/client"\n',
+  )
 }
