@@ -13,5 +13,5 @@ test("a server whose clock is wrong goes by the database's, and keeps its own wh
   followClock(Date.now() - HOUR)
   expect(apart() - before).toBe(-3600)
   followClock(Date.now() + 500)
-  expect(apart()).toBe(before)
+  expect(Math.abs(apart() - before)).toBe(0)
 })
