@@ -34,6 +34,9 @@ export function db(): PrismaClient {
     const max = Number(process.env.DATABASE_POOL ?? 10)
     const pool = { connectionString: url, max, keepAlive: true, connectionTimeoutMillis: LONGEST_WAIT }
     const adapter = queriesInTurn(patient(new PrismaPg(pool, { statementNameGenerator: nameOfStatement })), (made) => {
+      // Between the pool and a transaction nobody listens to a connection, and an error without a listener is thrown at the process.
+      // The next query reports it.
+      made.on("connect", (connection) => connection.on("error", () => undefined))
       if (shared.huiwuPrisma) shared.huiwuPrisma.pool = made
     })
     shared.huiwuPrisma = { url, client: new PrismaClient({ adapter }) }
