@@ -96,6 +96,8 @@ export type Cover = { readonly findingKey: string; readonly members: readonly st
 export type CheckSet<Snapshot extends object, Code extends string = string> = {
   readonly noun: string
   readonly needs: readonly (keyof Snapshot & string)[]
+  /** Where the rule reads less than it needs: it is run again only when one of these is another object. */
+  readonly reads?: (snapshot: Snapshot) => readonly unknown[]
   readonly words: Namespace
   /** Run these checks before a change is saved. Only they can block saving. */
   readonly judgeSaving?: boolean

@@ -1,4 +1,5 @@
 import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
+import type { CheckSet } from "@/lib/findings/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { lookAlikeNames } from "@/lib/names/rules/look-alike"
 import type { Participant } from "./schema"
@@ -177,4 +178,7 @@ const ofGroups: DetailChecks<Part> = {
   },
 }
 
-export const peopleChecks = detailChecks<Part>("people", ["plan", "event", "list"], { ...ofPersons, ...ofGroups })
+export const peopleChecks: CheckSet<Part> = {
+  ...detailChecks<Part>("people", ["plan", "event", "list"], { ...ofPersons, ...ofGroups }),
+  reads: ({ plan, event, list }) => [plan.participants, event, list],
+}

@@ -22,6 +22,7 @@ import type { SaidPart } from "@/lib/presence/checks"
 import { absentOf } from "@/lib/presence/rules/at-meeting"
 import { presenceOfPlain } from "@/lib/presence/rules/plain"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
+import { dueOf } from "./rules/order"
 import { isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
 import type { TaskRecord } from "./schema"
 
@@ -61,7 +62,7 @@ const openIn = oncePer(({ plan, work }: Part): Open[] => {
   const all = work.map((task) => ({
     task,
     meeting: meetings.get(task.meetingId ?? ""),
-    due: task.dueAt === null ? null : Date.parse(task.dueAt) / 60_000,
+    due: dueOf(task),
   }))
   return all.filter(({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting))
 })
@@ -210,8 +211,9 @@ const ofPlanning: DetailChecks<Part> = {
     ...amber,
     source: "handbook 73",
     find(part) {
+      const waiting = part.work.filter(({ afterIds }) => afterIds.length > 0)
       const open = new Map(openIn(part).map(({ task }) => [task.id, task]))
-      return part.work.flatMap(({ id, afterIds, status, dueAt, title, area, ownerId, meetingId }) => {
+      return waiting.flatMap(({ id, afterIds, status, dueAt, title, area, ownerId, meetingId }) => {
         const waited = afterIds
           .flatMap((before) => open.get(before) ?? [])
           .filter((before) => status === "DONE" || (open.has(id) && dueAt && before.dueAt && before.dueAt > dueAt))
@@ -268,15 +270,16 @@ const ofPlanning: DetailChecks<Part> = {
     ...amber,
     source: "handbook 72",
     find({ plan, work, now, event }) {
-      const covered = new Set(work.map(({ meetingId, area }) => `${meetingId} ${area}`))
       return beginningWithin(7, plan.meetings, now, event.zone)
         .filter(isPlenary)
         .flatMap((meeting) =>
-          NEEDED_AREAS.filter((area) => !covered.has(`${meeting.id} ${area}`)).map((area) => ({
-            meeting,
-            area,
-            values: { area },
-          })),
+          NEEDED_AREAS.filter((area) => !work.some((task) => task.meetingId === meeting.id && task.area === area)).map(
+            (area) => ({
+              meeting,
+              area,
+              values: { area },
+            }),
+          ),
         )
     },
   },

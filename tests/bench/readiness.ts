@@ -8,8 +8,11 @@ import { type EventAccess, eventFor } from "@/lib/events/queries/access"
 import { leadGroundOf } from "@/lib/events/queries/deadlines"
 import { WORK_AREAS } from "@/lib/findings/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { moveMeetingAsk } from "@/lib/meetings/schema"
 import { moveMeeting } from "@/lib/meetings/store/move"
+import type { ParticipantPatch } from "@/lib/people/schema"
+import { updateParticipant } from "@/lib/people/store/edit"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { readTaskLine } from "@/lib/tasks/rules/line"
@@ -17,6 +20,7 @@ import { assignOwner } from "@/lib/tasks/store/plan"
 import { accepted } from "@/tests/store/publish/flow"
 import { freePort } from "@/tests/support/free-port"
 import { largeEvent } from "@/tests/support/large-event"
+import { inventedName } from "@/tests/support/roster-file"
 import type { BenchLine } from "./line"
 import { prepared } from "./prepared"
 import { startProduct } from "./server/start"
@@ -32,7 +36,7 @@ const line = (name: string, value: number, limit: number, note?: string): BenchL
 })
 
 async function inStore(actor: UserActor) {
-  const { eventId } = await largeEvent(actor)
+  const { eventId, plenaries } = await largeEvent(actor)
   const meetings = await db().meeting.findMany({ where: { eventId } })
   const staff = Array.from({ length: 60 }, (_, at) => ({
     id: newId(),
@@ -54,20 +58,35 @@ async function inStore(actor: UserActor) {
     })),
   })
   const { event } = (await eventFor(actor, eventId)) as EventAccess
-  const check = () => findingStream(event)
-  const cold = await middleOf(7, check, () => forgetFindings(eventId))
-  const edited = await middleOf(9, check, async (run) =>
-    accepted(await assignOwner(actor, { eventId, taskIds: [tasks[run]?.id ?? ""], ownerId: null })),
-  )
-  const moved = await middleOf(
+  const cold = await middleOf(
     7,
-    async () => findingStream(((await eventFor(actor, eventId)) as EventAccess).event),
-    async (run) => {
-      const { id: meetingId, revision, roomId, startsAt, endsAt } = meetings[10 + run] as (typeof meetings)[number]
-      const [from, to] = [startsAt, endsAt].map((at) => Number(at) / 60_000 + 5)
-      accepted(await moveMeeting(actor, moveMeetingAsk.parse({ eventId, meetingId, revision, roomId, from, to })))
-    },
+    () => findingStream(event),
+    () => forgetFindings(eventId),
   )
+  const afterEach = async (edit: (run: number) => Promise<Outcome<unknown>>) => {
+    let head = event
+    return middleOf(
+      15,
+      () => findingStream(head),
+      async (run) => {
+        accepted(await edit(run))
+        head = ((await eventFor(actor, eventId)) as EventAccess).event
+      },
+    )
+  }
+  const edited = await afterEach((run) =>
+    assignOwner(actor, { eventId, taskIds: [tasks[run]?.id ?? ""], ownerId: null }),
+  )
+  const move = async (meetingId: string | undefined) => {
+    const { revision, roomId, startsAt, endsAt } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+    const [from, to] = [startsAt, endsAt].map((at) => Number(at) / 60_000 + 1)
+    return moveMeeting(actor, moveMeetingAsk.parse({ eventId, meetingId, revision, roomId, from, to }))
+  }
+  const moved = await afterEach((run) => move(run % 2 === 0 ? plenaries[0] : meetings[10 + run]?.id))
+  const patched = (patchOf: (run: number) => ParticipantPatch) =>
+    afterEach((run) => updateParticipant(actor, { eventId, id: `deputy-${100 + run}`, patch: patchOf(run) }))
+  const posted = await patched(() => ({ post: "主任" }))
+  const renamed = await patched((run) => ({ name: inventedName(4000 + run) }))
   const ground = {
     now: NOW,
     zone: event.zone,
@@ -87,7 +106,9 @@ async function inStore(actor: UserActor) {
     line("Event file written and imported", performance.now() - from, 3000, `${Math.round(bytes.length / 1000)} kB`),
     line("All checks, read from the database", cold, 300, "3,000 people, 120 meetings, 1,500 tasks"),
     line("… after a task was edited", edited, 30),
-    line("… after a meeting was moved", moved, 30),
+    line("… after a meeting was moved", moved, 30, "the seated plenary and debates by turns"),
+    line("… after somebody's post was changed", posted, 30),
+    line("… after somebody's name was changed", renamed, 30, "the seats of 3,000 are checked again"),
     line("A task read from a line", parsed, 5),
   ]
   return { eventId, bytes, lines }

@@ -6,3 +6,9 @@ export function randomOf(seed: number): (below: number) => number {
     return Math.floor((state / 2 ** 32) * below)
   }
 }
+
+/** Picks one of some choices with such a generator. */
+export const pickerOf =
+  (random: (below: number) => number) =>
+  <T>(choices: readonly T[]): T =>
+    choices[random(choices.length)] as T

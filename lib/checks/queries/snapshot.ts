@@ -74,29 +74,37 @@ export async function draftSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) 
   return { ...schedule, seating: await seatingOf(event, situations, tx) }
 }
 
-/** What all checks read. The parts in `kept` are taken as they are. */
+export type SeatParts = Pick<EventSnapshot, "seating" | "stages">
+
+/** The seats and stages of the meetings of a plan. */
+export async function seatPartsOf(event: EventHead, plan: ConflictPlan, tx: Tx): Promise<SeatParts> {
+  const situations = await situationsIn({ eventId: event.id, ...plan }, null, tx)
+  if (situations.length === 0) return { seating: [], stages: [] }
+  return allOf({ seating: seatingOf(event, situations, tx), stages: stageFactsOf(situations, tx) })
+}
+
+/** Parts of a snapshot that are known, or on their way. */
+export type KeptParts = { -readonly [Part in keyof EventSnapshot]?: EventSnapshot[Part] | Promise<EventSnapshot[Part]> }
+
+/** What all checks read. The parts in `kept` are taken as they are, and so are the `seats`. */
 export function wholeSnapshot(
   event: EventHead,
-  { tx, read, kept = {} }: { tx?: Tx; read?: KnownPlan; kept?: Partial<EventSnapshot> },
+  { tx, read, kept = {}, seats: known }: { tx?: Tx; read?: KnownPlan; kept?: KeptParts; seats?: Promise<SeatParts> },
 ): Promise<EventSnapshot> {
   const client = tx ?? db()
   const eventId = event.id
   const now = clock.now()
   const plan = Promise.resolve(kept.plan ?? planOf(event, tx, read))
   const work = kept.work ?? taskRecords(eventId, client)
-  let situations: Promise<SeatingSituation[]> | undefined
-  const seated = () => {
-    situations ??= plan.then((known) => situationsIn({ eventId, ...known }, null, client))
-    return situations
-  }
+  const seats = known ?? plan.then((whole) => seatPartsOf(event, whole, client))
   return allOf({
-    event: kept.event ?? event,
+    event,
     now: toMinutes(now),
     plan,
     work,
     tasks: work,
-    seating: kept.seating ?? seated().then((all) => seatingOf(event, all, client)),
-    stages: kept.stages ?? seated().then((all) => stageFactsOf(all, client)),
+    seating: seats.then(({ seating }) => seating),
+    stages: seats.then(({ stages }) => stages),
     letters: kept.letters ?? plan.then(({ meetings }) => lettersOf(event, meetings, client)),
     list: kept.list ?? plan.then(({ participants }) => listFactsOf(eventId, participants, client)),
     prints: kept.prints ?? stalePrints(event, tx),

@@ -1,6 +1,6 @@
 import { CHECKS } from "@/lib/checks/rules/registry"
 import { coverAmong } from "@/lib/findings/rules/cover"
-import { findAll } from "@/lib/findings/rules/find"
+import { chosenFor, findAll } from "@/lib/findings/rules/find"
 import { inForce } from "@/lib/occupancy/rules/waiver"
 import type { EventFile } from "../schema/file"
 import { signedFromFile } from "./signed"
@@ -10,7 +10,7 @@ import { type Surroundings, snapshotOfFile } from "./snapshot/snapshot"
 /** All findings of the event in a file, the gravest first, with the severities and the waivers that the file holds. */
 export function findingsOfFile(file: EventFile, around: Surroundings) {
   const snapshot = snapshotOfFile(file, around)
-  const found = findAll(CHECKS, snapshot, { ...file.office.severities, ...snapshot.event.settings.severities })
+  const found = findAll(CHECKS, snapshot, chosenFor(file.office, snapshot.event.settings))
   const waivers = file.tables.Waiver.length > 0 ? signedFromFile(file.tables, found).Waiver : []
   const waiverOf = coverAmong(waivers.filter((waiver) => inForce(dated(waiver, "until"), around.now)))
   return { snapshot, findings: found.map((finding) => ({ ...finding, waived: waiverOf(finding) !== undefined })) }

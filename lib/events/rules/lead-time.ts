@@ -1,3 +1,4 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { workingDaysBefore } from "@/lib/office/rules/deadline"
@@ -65,16 +66,12 @@ export function leadDeadline(
 export const hasLeadTime = ({ leadDays, leadMinutes }: LeadTime): boolean => leadDays !== null || leadMinutes !== null
 
 function atSameDistance(
-  { meetingId, stage, dueAt }: TaskDeadline,
-  earlier: readonly MeetingTimes[],
-  later: readonly MeetingTimes[],
+  { stage, dueAt }: TaskDeadline,
+  earlier: readonly MeetingTimes[] = [],
+  later: readonly MeetingTimes[] = [],
 ): Date | null {
-  const [was = null, is = null] = [earlier, later].map((meetings) =>
-    anchorOf(
-      stage,
-      meetings.filter(({ id }) => id === meetingId),
-    ),
-  )
+  const was = anchorOf(stage, earlier)
+  const is = anchorOf(stage, later)
   return dueAt && was !== null && is !== null ? new Date(dueAt.getTime() + (is - was) * 60_000) : null
 }
 
@@ -87,8 +84,11 @@ export function movedDeadlines<Task extends TaskDeadline>(
   earlier: readonly MeetingTimes[],
   ground: LeadGround,
 ): (Task & { dueAt: Date })[] {
+  const then = groupedBy(earlier, ({ id }) => id)
+  const now = groupedBy(ground.meetings, ({ id }) => id)
   return tasks.flatMap((task) => {
-    const dueAt = hasLeadTime(task) ? leadDeadline(task, ground) : atSameDistance(task, earlier, ground.meetings)
+    const id = task.meetingId ?? ""
+    const dueAt = hasLeadTime(task) ? leadDeadline(task, ground) : atSameDistance(task, then.get(id), now.get(id))
     return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
   })
 }

@@ -1,6 +1,6 @@
-import type { Prisma } from "@/lib/generated/prisma/client"
-import { db, type Tx } from "@/lib/platform/db"
-import { planOfRow } from "../rules/stored"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { type MeetingRow, planOfRow } from "../rules/stored"
 import type { MeetingPlan } from "../schema"
 
 /** The relations of a meeting that belong to its plan. */
@@ -9,16 +9,30 @@ export const wholeMeeting = {
   agenda: { orderBy: { position: "asc" } },
 } satisfies Prisma.MeetingInclude
 
-/** The meetings of an event by position, or one of them. Callers check permissions. */
+type Instant = "startsAt" | "endsAt" | "cancelledAt"
+const dateOf = (instant: string | null): Date | null => (instant === null ? null : new Date(instant))
+
+/**
+ * The meetings of an event by position, or `only` those with these ids. Read as one JSON value, because every page and every change of the plan
+ * needs them. Callers check permissions.
+ */
 export async function meetingPlansOf(
   eventId: string,
   tx: Tx = db(),
-  meetingId: string | null = null,
+  only: string | readonly string[] | null = null,
 ): Promise<MeetingPlan[]> {
-  const rows = await tx.meeting.findMany({
-    where: { eventId, ...(meetingId === null ? {} : { id: meetingId }) },
-    include: wholeMeeting,
-    orderBy: [{ position: "asc" }, { startsAt: "asc" }, { id: "asc" }],
-  })
-  return rows.map(planOfRow)
+  const [found] = await tx.$queryRaw<{ rows: string }[]>`
+    ${PREPARED} SELECT coalesce(json_agg(meeting ORDER BY position, "startsAt", id), '[]')::text AS rows FROM (
+      SELECT m.*, ARRAY(SELECT s FROM "MeetingScope" s WHERE "meetingId" = m.id ORDER BY position) AS scopes,
+        ARRAY(SELECT a FROM "AgendaItem" a WHERE "meetingId" = m.id ORDER BY position) AS agenda
+      FROM "Meeting" m WHERE "eventId" = ${eventId} ${only === null ? Prisma.empty : Prisma.sql`AND id = ANY(${[only].flat()})`}) meeting`
+  const rows: (Omit<MeetingRow, Instant> & Record<Instant, string | null>)[] = JSON.parse(found?.rows ?? "[]")
+  return rows.map((row) =>
+    planOfRow({
+      ...row,
+      startsAt: dateOf(row.startsAt),
+      endsAt: dateOf(row.endsAt),
+      cancelledAt: dateOf(row.cancelledAt),
+    }),
+  )
 }

@@ -1,3 +1,4 @@
+import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/people/schema"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { indexRoster, type RosterIndex } from "./roster-index"
@@ -41,12 +42,27 @@ export function peopleOfItem(item: ScopeItem, items: readonly ScopeItem[], roste
   }
 }
 
-/** The people of a scope in the given roles (default: all), as a sorted list of roster numbers without duplicates. */
+const resolved = oncePer((_roster: RosterIndex) =>
+  oncePer((_items: readonly ScopeItem[]) => new Map<string, Int32Array>()),
+)
+
+/**
+ * The people of a scope in the given roles (default: all), as a sorted list of roster numbers without duplicates. It is made once
+ * for each scope and roster, and must not be changed.
+ */
 export function resolveNumbers(
   items: readonly ScopeItem[],
   roster: RosterIndex,
   roles: readonly ScopeRole[] | null = null,
 ): Int32Array {
+  const known = resolved(roster)(items)
+  const key = String(roles)
+  const numbers = known.get(key) ?? numbersIn(items, roster, roles)
+  known.set(key, numbers)
+  return numbers
+}
+
+function numbersIn(items: readonly ScopeItem[], roster: RosterIndex, roles: readonly ScopeRole[] | null): Int32Array {
   const marks = new Uint8Array(roster.people.length)
   let count = 0
   for (const item of items) {

@@ -3,7 +3,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { type MeetingPlan, type ScopeItem, waitsFor } from "../schema"
 
 /** A meeting as the database and an event file hold it, with its scopes and its agenda in their order. */
-type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsFor" | "scopes"> & {
+export type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsFor" | "scopes"> & {
   readonly startsAt: Date | null
   readonly endsAt: Date | null
   readonly cancelledAt: Date | null
@@ -15,9 +15,11 @@ type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsFor" | "
     participationId: string | null
     optional: boolean
   }[]
-  readonly createdAt?: Date
+  readonly createdAt?: unknown
   readonly imported: unknown
 }
+
+const storedWaits = z.array(waitsFor).catch([])
 
 /** Converts a stored meeting to the form the rules use. */
 export const planOfRow = ({
@@ -34,7 +36,7 @@ export const planOfRow = ({
   from: startsAt && toMinutes(startsAt),
   to: endsAt && toMinutes(endsAt),
   cancelled: cancelledAt !== null,
-  waitsFor: z.array(waitsFor).catch([]).parse(row.waitsFor),
+  waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
     ({ role, kind, ref, participationId, optional }) =>
       ({ role, kind, ref, participationId, ...(optional ? { optional } : {}) }) as ScopeItem,

@@ -5,6 +5,8 @@ import { strokesOf } from "./strokes"
 
 /** Middle dots and spaces in a name are ignored (handbook §2.2, step 1). */
 const IGNORED = /[·\s]/u
+/** Nearly all names are written with these alone, and then every character counts. */
+const COMMON_HAN = /^[\u4e00-\u9fff]+$/
 const LETTER_START = /^[^\p{Unified_Ideograph}]/u
 
 /** The empty second place of a two-character name under rule A. Sorts before every character. */
@@ -53,6 +55,7 @@ function characterKey(char: string, tie: TieRule, overrides?: StrokeOverrides): 
 
 /** The characters of a name that are used for sorting. */
 export const countedCharacters = (name: string): string[] => {
+  if (COMMON_HAN.test(name)) return name.split("")
   const plain = withoutSelectors(withOneDot(name))
   const latin = LETTER_START.test(plain)
   const counted: string[] = []

@@ -64,9 +64,13 @@ export async function conflictPlan({ event, meetings, ...known }: KnownPlan, tx:
 }
 
 /**
- * The plan after its meetings changed in this transaction. Outside holds are read again only when the period has grown.
+ * The plan after its meetings changed. Outside holds are read again only when the period has grown.
  */
-export async function planAfter(before: ConflictPlan, { event, meetings }: KnownPlan, tx: Tx): Promise<ConflictPlan> {
+export async function planAfter(
+  before: ConflictPlan,
+  { event, meetings }: Pick<KnownPlan, "event" | "meetings">,
+  tx: Tx,
+): Promise<ConflictPlan> {
   const then = reachOf(event, before.meetings)
   const now = reachOf(event, meetings)
   if (contains(then, now)) return { ...before, meetings }

@@ -1,3 +1,4 @@
+import { type Chosen, chosenFor } from "@/lib/findings/rules/find"
 import { db, type Tx } from "@/lib/platform/db"
 import { type OfficeSettings, officeSettings } from "../schema"
 
@@ -9,6 +10,10 @@ export async function officeSettingsOf(tx: Tx = db()): Promise<OfficeSettings> {
   const row = await tx.officeSettings.findUnique({ where: { id: "office" } })
   return completeSettings(row?.settings)
 }
+
+/** The severities of checks that were chosen for an event, by itself or by the office. */
+export const severitiesOf = async (event: { settings: { severities: Chosen } }, tx: Tx = db()): Promise<Chosen> =>
+  chosenFor(await officeSettingsOf(tx), event.settings)
 
 /** Settings as stored, with defaults for whatever is missing or invalid. */
 export function completeSettings(settings: unknown): OfficeSettings {

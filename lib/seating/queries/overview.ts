@@ -2,7 +2,7 @@ import { mayEditArea, mayReadFindings } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { severitiesOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { chosenFindings } from "../checks"
 import type { RostrumAlarm } from "../rules/release/difference"
@@ -41,7 +41,7 @@ export async function seatingOverviewFor(actor: Actor, eventId: string): Promise
   const { event } = access
   const reads = mayReadFindings(actor)
   const situations = await seatingSituations(eventId)
-  const chosen = { ...(await officeSettingsOf()).severities, ...event.settings.severities }
+  const chosen = await severitiesOf(event)
   const states = (await seatingStates(event, db(), situations)).map(({ plan, ...state }) => ({
     ...state,
     plan: plan && { ...plan, findings: reads ? chosenFindings(plan.findings, chosen) : [] },

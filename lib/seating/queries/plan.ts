@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { MeetingPlan } from "@/lib/meetings/schema"
-import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { severitiesOf } from "@/lib/office/queries/settings"
 import { groupsOf } from "@/lib/people/queries/participants"
 import { db } from "@/lib/platform/db"
 import { plainHall } from "@/lib/venues/queries/halls"
@@ -115,10 +115,7 @@ async function planDto(
     unseatedIds: attendIds.filter((id) => !seated.has(id)),
     people: peopleDto(shown, attending),
     groups: groupsDto(await groupsOf(event.id)),
-    findings: chosenFindings(checkSeating({ ...input, seats, holds, reserves, history }), {
-      ...(await officeSettingsOf()).severities,
-      ...event.settings.severities,
-    }),
+    findings: chosenFindings(checkSeating({ ...input, seats, holds, reserves, history }), await severitiesOf(event)),
     requirements: mayEdit ? requirementsDto(input, plan.constraints, shown) : null,
   }
 }

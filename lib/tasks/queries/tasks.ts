@@ -36,14 +36,28 @@ export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonl
   return JSON.parse(row?.tasks ?? "[]") as StoredTask[]
 }
 
-/** `taskRecords` from an earlier result, of which only the tasks `changed` are read again. Callers check permissions. */
+/**
+ * `taskRecords` from an earlier result. Only the tasks `changed` are read again, and with `alsoMoved` those that have another
+ * revision now, as when they have moved with their meeting. Callers check permissions.
+ */
 export async function taskRecordsAgain(
   eventId: string,
   before: readonly TaskRecord[],
-  changed: ReadonlySet<string>,
-): Promise<TaskRecord[]> {
-  const all = [...before.filter(({ id }) => !changed.has(id)), ...(await taskRecords(eventId, db(), [...changed]))]
-  return soonestFirst(all)
+  changed: Iterable<string>,
+  alsoMoved: boolean,
+): Promise<readonly TaskRecord[]> {
+  const ids = new Set([...changed, ...(alsoMoved ? await revisedSince(eventId, before) : [])])
+  if (ids.size === 0) return before
+  return soonestFirst([...before.filter(({ id }) => !ids.has(id)), ...(await taskRecords(eventId, db(), [...ids]))])
+}
+
+async function revisedSince(eventId: string, before: readonly TaskRecord[]): Promise<string[]> {
+  const [row] = await db().$queryRaw<{ ids: string | null; revisions: string | null }[]>`
+    ${PREPARED} SELECT json_agg(id)::text AS ids, json_agg(revision)::text AS revisions FROM "Task" WHERE "eventId" = ${eventId}`
+  const known = new Map(before.map((task) => [task.id, "revision" in task ? task.revision : null]))
+  const revisions: number[] = JSON.parse(row?.revisions ?? "[]")
+  const ids: string[] = JSON.parse(row?.ids ?? "[]")
+  return ids.filter((id, at) => known.get(id) !== revisions[at])
 }
 
 /** Who answers for which area. Callers check permissions. */

@@ -7,7 +7,7 @@ import { newId } from "@/lib/platform/new-id"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { largeEvent, publishUnchecked } from "@/tests/support/large-event"
-import { randomOf } from "@/tests/support/random"
+import { pickerOf, randomOf } from "@/tests/support/random"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -20,9 +20,9 @@ type Stage = { eventId: string; meetingId: string; people: readonly string[]; ve
 /** Replaces all notices, answers and visits by random ones. */
 async function scatter(seed: number, { eventId, meetingId, people, versions }: Stage): Promise<void> {
   const random = randomOf(seed)
-  const any = <T>(choices: readonly T[]): T => choices[random(choices.length)] as T
+  const pick = pickerOf(random)
   const some = <T>(choices: readonly T[]): T[] => choices.filter(() => random(3) > 0)
-  const perhaps = () => any([null, null, ...DAYS])
+  const perhaps = () => pick([null, null, ...DAYS])
   await db().presence.deleteMany()
   await db().notice.deleteMany()
   await db().personalLink.deleteMany()
@@ -31,13 +31,13 @@ async function scatter(seed: number, { eventId, meetingId, people, versions }: S
     eventId,
     versionId,
     kind: versionId ? ("PUBLISHED" as const) : ("EXPLICIT" as const),
-    asksAbout: any(["EVENT", "MEETING", "NOTICE"] as const),
-    meetingId: any([null, meetingId]),
+    asksAbout: pick(["EVENT", "MEETING", "NOTICE"] as const),
+    meetingId: pick([null, meetingId]),
     title: `通知${at}`,
     body: "",
     wantsAnswer: random(4) > 0,
-    answerBy: any([...DAYS, null, new Date("2027-02-01")]),
-    createdAt: any(DAYS),
+    answerBy: pick([...DAYS, null, new Date("2027-02-01")]),
+    createdAt: pick(DAYS),
     authorId: "",
     authorName: "",
   }))
@@ -45,26 +45,26 @@ async function scatter(seed: number, { eventId, meetingId, people, versions }: S
   const [copy] = await db().itinerary.findMany({ take: 1 })
   await db().noticeRecipient.createMany({
     data: notices.flatMap(({ id: noticeId, kind }) =>
-      (kind === "PUBLISHED" ? some(people) : [any(people)]).map((participationId) => ({
+      (kind === "PUBLISHED" ? some(people) : [pick(people)]).map((participationId) => ({
         noticeId,
         participationId,
-        readAt: random(4) === 0 ? any(DAYS) : null,
+        readAt: random(4) === 0 ? pick(DAYS) : null,
         changes: copy?.changes ?? {},
       })),
     ),
   })
-  const scopes = [{}, { meetingId }, { noticeId: any(notices).id }, { from: DAYS[0], to: DAYS[1] }]
+  const scopes = [{}, { meetingId }, { noticeId: pick(notices).id }, { from: DAYS[0], to: DAYS[1] }]
   await db().presence.createMany({
     data: some(people).flatMap((participationId) =>
       some(some(scopes)).map((scope) => ({
         ...scope,
         participationId,
-        answer: any(["ATTEND", "LEAVE", "SUBSTITUTE"] as const),
-        decision: any([null, "PENDING", "APPROVED", "REFUSED"] as const),
-        seenVersion: any([null, 1, 2]),
-        saidAt: any(DAYS),
+        answer: pick(["ATTEND", "LEAVE", "SUBSTITUTE"] as const),
+        decision: pick([null, "PENDING", "APPROVED", "REFUSED"] as const),
+        seenVersion: pick([null, 1, 2]),
+        saidAt: pick(DAYS),
         decidedAt: perhaps(),
-        endedAt: random(5) === 0 ? any(DAYS) : null,
+        endedAt: random(5) === 0 ? pick(DAYS) : null,
         saidById: "",
         saidByName: "",
       })),
