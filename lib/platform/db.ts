@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks"
 import { createHash } from "node:crypto"
 import { PrismaPg } from "@prisma/adapter-pg"
 import type { Pool } from "pg"
@@ -19,14 +20,14 @@ export const PREPARED = Prisma.raw("/* prepared */")
 const nameOfStatement = ({ sql }: { sql: string }): string =>
   sql.trimStart().startsWith(PREPARED.sql) ? createHash("sha1").update(sql).digest("hex") : ""
 
-type Shared = { url: string; client: PrismaClient; pool?: Pool }
+/** `outside`: runs something in the context in which the client was made, and not in that of the present request. */
+type Shared = { url: string; client: PrismaClient; outside: ReturnType<typeof AsyncLocalStorage.snapshot>; pool?: Pool }
 const shared = globalThis as typeof globalThis & { huiwuPrisma?: Shared }
 
 /** Whoever gets no connection within this time is told, instead of waiting for ever (milliseconds). */
 const LONGEST_WAIT = 30_000
 
-/** The database client of this process. DATABASE_URL is read on first use; the launcher or the test set-up sets it. */
-export function db(): PrismaClient {
+function connected(): Shared {
   const url = process.env.DATABASE_URL
   if (!url)
     throw new Error("DATABASE_URL is not set: start the program with `npm start`, `npm run dev` or `npm run demo`.")
@@ -39,9 +40,25 @@ export function db(): PrismaClient {
       made.on("connect", (connection) => connection.on("error", () => undefined))
       if (shared.huiwuPrisma) shared.huiwuPrisma.pool = made
     })
-    shared.huiwuPrisma = { url, client: new PrismaClient({ adapter }) }
+    shared.huiwuPrisma = { url, client: new PrismaClient({ adapter }), outside: AsyncLocalStorage.snapshot() }
   }
-  return shared.huiwuPrisma.client
+  return shared.huiwuPrisma
+}
+
+/** The database client of this process. DATABASE_URL is read on first use; the launcher or the test set-up sets it. */
+export const db = (): PrismaClient => connected().client
+
+type TransactionOptions = { timeout?: number; maxWait?: number; isolationLevel?: Prisma.TransactionIsolationLevel }
+
+/**
+ * Runs `work` in one transaction, which commits unless it throws. Stores use `inTransaction`. The client remembers its last hundred
+ * transactions, each with the context in which it ended. So they begin and end outside the request, or a hundred requests would stay
+ * in memory with all that they have read.
+ */
+export function transaction<T>(work: (tx: Tx) => Promise<T>, options?: TransactionOptions): Promise<T> {
+  const { client, outside } = connected()
+  const inRequest = AsyncLocalStorage.snapshot()
+  return outside(() => client.$transaction((tx) => inRequest(work, tx), options))
 }
 
 /** How many connections there are, how many of them have nothing to do, and how many questions wait for one. */
@@ -77,7 +94,7 @@ export async function inTransaction<O extends Outcome<unknown>>(
   for (let tries = 1; ; tries += 1) {
     let at: "before" | "working" | "committing" = "before"
     try {
-      return await db().$transaction(
+      return await transaction(
         async (tx) => {
           at = "working"
           const outcome = await work(tx)

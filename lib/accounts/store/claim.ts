@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/audit/store"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
-import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { db, inTransaction, type Tx, transaction } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { signInRulesOf } from "../queries/sign-in-rules"
 import { decidePassword, type PasswordRefusal } from "../rules/passwords"
@@ -20,7 +20,7 @@ const oneAtATime = (tx: Tx) => tx.$executeRaw`SELECT pg_advisory_xact_lock(hasht
  * exists. Only the hash is stored, so show the token now.
  */
 export async function issueClaim(): Promise<{ token: string } | null> {
-  return await db().$transaction(async (tx) => {
+  return await transaction(async (tx) => {
     await oneAtATime(tx)
     if ((await tx.user.count()) > 0) return null
     await tx.claimToken.deleteMany({ where: { usedAt: null } })

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/audit/store"
 import type { OpenedSession } from "@/lib/platform/auth"
-import { db } from "@/lib/platform/db"
+import { transaction } from "@/lib/platform/db"
 import type { Visitor } from "@/lib/platform/visitor"
 import { rememberDevice } from "../rules/known-device"
 import { normaliseLoginName } from "../schema"
@@ -15,7 +15,7 @@ import { openSession } from "./sessions"
 export async function signInByProvider(name: string, from: Visitor): Promise<OpenedSession | null> {
   const loginName = normaliseLoginName(name.slice(0, 200))
   if (loginName === "") return null
-  return await db().$transaction(async (tx) => {
+  return await transaction(async (tx) => {
     const email = { equals: loginName, mode: "insensitive" } as const
     const found = await tx.user.findMany({ where: { disabledAt: null, OR: [{ loginName }, { email }] }, take: 3 })
     // Two accounts may share an address; then only the login name tells them apart.

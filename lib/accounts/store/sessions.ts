@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/audit/store"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { inTransaction, type Tx, transaction } from "@/lib/platform/db"
 import { ABSOLUTE_SECONDS, idleSeconds, realTime } from "@/lib/platform/session-token"
 import type { Visitor } from "@/lib/platform/visitor"
 import { signInRulesOf } from "../queries/sign-in-rules"
@@ -33,7 +33,7 @@ export async function openSession(tx: Tx, userId: string, from: Visitor, byProvi
 
 /** Ends the session a browser signs out of. Copies of its cookie are worth nothing from now on. */
 export async function signOut(sessionId: string): Promise<void> {
-  await db().$transaction(async (tx) => {
+  await transaction(async (tx) => {
     const session = await tx.session.findUnique({ where: { id: sessionId }, include: { user: true } })
     if (!session || (await tx.session.deleteMany({ where: { id: sessionId } })).count === 0) return
     const { id, displayName, role, loginName } = session.user

@@ -3,7 +3,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Prisma, User } from "@/lib/generated/prisma/client"
 import type { SystemActor } from "@/lib/kernel/actor"
 import type { SignInAnswer, SignInForm } from "@/lib/platform/auth"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { passwordMatches, wastePasswordCheck } from "@/lib/platform/password-hash"
 import type { Visitor } from "@/lib/platform/visitor"
 import { rememberDevice } from "../rules/known-device"
@@ -36,7 +36,7 @@ export async function signIn({ loginName, password, code }: SignInForm, from: Vi
       return "code_wrong"
     }
   }
-  return await db().$transaction(async (tx) => {
+  return await transaction(async (tx) => {
     // The account may have been disabled or reset while the password was checked.
     const rows = await tx.$queryRaw<unknown[]>`
       SELECT 1 FROM "User" WHERE id = ${user.id} AND "passwordHash" = ${user.passwordHash} AND "disabledAt" IS NULL FOR UPDATE`
@@ -54,7 +54,7 @@ export async function signIn({ loginName, password, code }: SignInForm, from: Vi
 /** The same check for a signed-in user who confirms with their password. Records no sign-in. */
 export async function confirmPassword(loginName: string, password: string, from: Visitor): Promise<boolean> {
   const checked = await checkPassword(loginName, password, from)
-  if (checked) await db().$transaction((tx) => forgive(tx, checked.attempt))
+  if (checked) await transaction((tx) => forgive(tx, checked.attempt))
   return checked !== null
 }
 
@@ -88,7 +88,7 @@ async function recordFailure(user: User | null, why: string, attempt: Attempt): 
   if (!isRecorded(failures, beyond ? 0 : LIMITS.place)) return
   if (!isRecorded((await count("", "recorded", 0)).failures, RECORDED)) return
   const record = (action: string, after: Prisma.InputJsonObject) =>
-    db().$transaction((tx) => writeAudit(tx, DOOR, { action, subject: subjectOf(user), after }))
+    transaction((tx) => writeAudit(tx, DOOR, { action, subject: subjectOf(user), after }))
   await record("account.sign_in_failed", { why, failedSignIns: failures })
   if (!beyond && failures === LIMITS.place) await record("account.locked", { lockedUntil: until.toISOString() })
 }

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises"
-import { db, type Tx } from "@/lib/platform/db"
+import { db, type Tx, transaction } from "@/lib/platform/db"
 import { linkedEntries } from "../queries/linked"
 import { digestOf, packEntries, sealHash } from "../rules/chain"
 
@@ -25,7 +25,7 @@ export async function sealAudit(now: () => Date, settle = 1000): Promise<number>
     if (tries === TRIES) return 0
     await pause(settle)
   }
-  return db().$transaction((tx) => writeSeal(tx, through, now()))
+  return transaction((tx) => writeSeal(tx, through, now()))
 }
 
 // Not `aggregate`: the client wraps it in a subquery, which reads the whole log.

@@ -4,7 +4,7 @@ import { PLAN_KEY, storedPlan } from "@/lib/itineraries/queries/stored-plan"
 import type { PlanSnapshot } from "@/lib/itineraries/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { frozenRelease, releaseHeads } from "@/lib/seating/queries/release"
 import { planOfRelease } from "../rules/release-plan"
 import type { DocumentAsk } from "../schema"
@@ -30,7 +30,7 @@ export async function planToPrint(
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (wanted === "draft") {
-    const plan = await db().$transaction((tx) => draftPlan(tx, access.event), { isolationLevel: "RepeatableRead" })
+    const plan = await transaction((tx) => draftPlan(tx, access.event), { isolationLevel: "RepeatableRead" })
     return accept({ access, plan, version: null, release: null })
   }
   if (typeof wanted === "object") return releaseToPrint(access, meetingId, wanted.release)

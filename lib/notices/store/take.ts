@@ -5,7 +5,7 @@ import type { SendingChannel } from "@/lib/kernel/channels"
 import { CHANNEL_LIMITS } from "@/lib/kernel/channels"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import type { MailPayload } from "../schema"
 
 /** After this time a row locked by a dead process can be sent by another one. */
@@ -32,7 +32,7 @@ export const takeMessages = (
   perMinute: number,
   now: Date,
 ): Promise<TakenMessage[]> =>
-  db().$transaction(async (tx) => {
+  transaction(async (tx) => {
     let room = most
     if (perMinute < Infinity) {
       await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`quota:${channel}`}))`

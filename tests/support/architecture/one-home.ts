@@ -22,6 +22,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     home: "lib/meetings/schema/kinds.ts",
     use: "isPlenary(), PLENARY_WORDS",
   },
+  {
+    copy: /\.\$transaction\(/,
+    within: /^(app|lib)\//,
+    home: "lib/platform/db.ts",
+    use: "inTransaction() or transaction()",
+  },
   { copy: /[`']notice:/, home: "lib/notices/rules/mail-key.ts", use: "noticeRound()" },
   { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/events/policy.ts", use: "authorsOf()" },
   {
