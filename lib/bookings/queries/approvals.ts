@@ -1,7 +1,8 @@
 import type { Actor } from "@/lib/kernel/actor"
+import { allOf } from "@/lib/kernel/all-of"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
-import { mayDecide } from "../policy"
+import { mayDecide, mayReadBookings } from "../policy"
 import type { BookingDto } from "../schema"
 import { bookingDtos } from "./dto"
 
@@ -25,24 +26,28 @@ export type PendingApprovals = { bookings: BookingDto[]; meetings: WaitingMeetin
 const roomsOf = (actor: Actor) =>
   mayDecide(actor, null) ? {} : { room: { keeperId: actor.kind === "user" ? actor.id : "" } }
 
+const requestedOf = (actor: Actor, now: number) =>
+  ({ status: "REQUESTED", endsAt: { gt: fromMinutes(now) }, ...roomsOf(actor) }) as const
+
 /**
  * Requests this actor can decide and that are not over yet, soonest first. An approval is for one place: a meeting that moves to
  * another one asks again by itself.
  */
 export async function pendingApprovals(actor: Actor, now: number): Promise<PendingApprovals> {
   if (actor.kind === "delegate") return { bookings: [], meetings: [] }
+  return allOf({ bookings: bookingDtos(actor, requestedOf(actor, now)), meetings: waitingMeetings(actor, now) })
+}
+
+async function waitingMeetings(actor: Actor, now: number): Promise<WaitingMeeting[]> {
   const ahead = { gt: fromMinutes(now) }
-  const [bookings, waiting] = await Promise.all([
-    bookingDtos(actor, { status: "REQUESTED", endsAt: ahead, ...roomsOf(actor) }),
-    db().roomConfirmation.findMany({
-      where: { meeting: { cancelledAt: null, endsAt: ahead, ...roomsOf(actor), ...(isMember(actor) ?? {}) } },
-      include: {
-        meeting: { include: { event: { select: { shortTitle: true } }, room: { select: { needsApproval: true } } } },
-      },
-      orderBy: { meeting: { startsAt: "asc" } },
-    }),
-  ])
-  const meetings = waiting.flatMap(({ meeting, status, askedByName, ...asked }): WaitingMeeting[] => {
+  const waiting = await db().roomConfirmation.findMany({
+    where: { meeting: { cancelledAt: null, endsAt: ahead, ...roomsOf(actor), ...(isMember(actor) ?? {}) } },
+    include: {
+      meeting: { include: { event: { select: { shortTitle: true } }, room: { select: { needsApproval: true } } } },
+    },
+    orderBy: { meeting: { startsAt: "asc" } },
+  })
+  return waiting.flatMap(({ meeting, status, askedByName, ...asked }): WaitingMeeting[] => {
     const { id: meetingId, title, revision, eventId, roomId, startsAt, endsAt, room } = meeting
     if (roomId === null || !startsAt || !endsAt) return []
     const moved = roomId !== asked.roomId || +startsAt !== +asked.startsAt || +endsAt !== +asked.endsAt
@@ -51,7 +56,6 @@ export async function pendingApprovals(actor: Actor, now: number): Promise<Pendi
     const about = { eventId, eventTitle: meeting.event.shortTitle, meetingId, title, revision, roomId }
     return [{ ...about, ...slot, askedByName, moved }]
   })
-  return { bookings, meetings }
 }
 
 /** Organisers decide for their own events, keepers (by room) and administrators for all. */
@@ -63,6 +67,9 @@ const isMember = (actor: Actor) =>
 /** The number of requests that wait for this actor, shown in the navigation. */
 export async function pendingCount(actor: Actor, now: number): Promise<number> {
   if (actor.kind !== "user") return 0
-  const { bookings, meetings } = await pendingApprovals(actor, now)
-  return bookings.length + meetings.length
+  const [bookings, meetings] = await Promise.all([
+    mayReadBookings(actor) ? db().booking.count({ where: requestedOf(actor, now) }) : 0,
+    waitingMeetings(actor, now),
+  ])
+  return bookings + meetings.length
 }

@@ -1,6 +1,7 @@
 import { pendingCount } from "@/lib/bookings/queries/approvals"
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/events/policy"
 import { visibleEvents } from "@/lib/events/queries/list"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { openRequests } from "@/lib/notices/queries/requests"
@@ -8,7 +9,7 @@ import { mayEditOffice } from "@/lib/office/policy"
 import { db } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
 import { mayDecidePresence } from "@/lib/presence/policy"
-import { dueToErase } from "@/lib/privacy/queries/due"
+import { announcedToErase } from "@/lib/privacy/queries/due"
 import { mayDecideRelease } from "@/lib/seating/policy"
 import type { WaitingItem } from "../schema"
 
@@ -24,15 +25,18 @@ const eventOf = (actor: UserActor) =>
 
 async function versions(actor: UserActor): Promise<WaitingItem[]> {
   const ahead = { status: "PUBLISHED" as const, urgent: true }
+  const where = {
+    OR: [
+      { status: { in: ["PROPOSED", "CHECKED"] } },
+      { ...ahead, checkedAt: null },
+      { ...ahead, returnReason: { not: null } },
+    ],
+    event: open(actor),
+  } satisfies Prisma.PlanVersionWhereInput
+  // Every page asks, mostly nothing waits, and the client sends a query for each relation even of no rows.
+  if ((await db().planVersion.count({ where })) === 0) return []
   const rows = await db().planVersion.findMany({
-    where: {
-      OR: [
-        { status: { in: ["PROPOSED", "CHECKED"] } },
-        { ...ahead, checkedAt: null },
-        { ...ahead, returnReason: { not: null } },
-      ],
-      event: open(actor),
-    },
+    where,
     select: {
       status: true,
       urgent: true,
@@ -68,8 +72,13 @@ async function versions(actor: UserActor): Promise<WaitingItem[]> {
 }
 
 async function releases(actor: UserActor): Promise<WaitingItem[]> {
+  const where = {
+    status: { in: ["SUBMITTED", "CHECKED"] },
+    plan: { event: open(actor) },
+  } satisfies Prisma.SeatingReleaseWhereInput
+  if ((await db().seatingRelease.count({ where })) === 0) return []
   const rows = await db().seatingRelease.findMany({
-    where: { status: { in: ["SUBMITTED", "CHECKED"] }, plan: { event: open(actor) } },
+    where,
     select: {
       status: true,
       authorId: true,
@@ -121,14 +130,14 @@ const onePage = perRequest<{ items?: Promise<WaitingItem[]> }>(() => ({}))
 async function load(actor: UserActor, now: Date): Promise<WaitingItem[]> {
   const [rooms, erased, ...rest] = await Promise.all([
     pendingCount(actor, toMinutes(now)),
-    mayEditOffice(actor) ? dueToErase(now) : null,
+    mayEditOffice(actor) ? announcedToErase(now) : 0,
     versions(actor),
     releases(actor),
     receipts(actor),
   ])
   const counted = [
     { code: "room_approvals" as const, count: rooms },
-    { code: "people_to_erase" as const, count: erased?.announced ?? 0 },
+    { code: "people_to_erase" as const, count: erased },
   ]
   return [...counted.filter(({ count }) => count > 0), ...rest.flat()]
 }

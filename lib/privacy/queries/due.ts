@@ -1,3 +1,5 @@
+import { toMinutes } from "@/lib/kernel/interval"
+import { Recent } from "@/lib/kernel/recent"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
@@ -38,4 +40,14 @@ export async function dueToErase(now: Date): Promise<Due> {
     ORDER BY until, "personId"`
   const begun = dayAfter(eraseSince, ANNOUNCED_DAYS) <= today
   return { due: rows.flatMap(({ personId, isDue }) => (begun && isDue ? personId : [])), announced: rows.length }
+}
+
+const counted = new Recent<number>(1)
+
+/** `announced` of `dueToErase`, for the mark on every page of an administrator. It looks at everybody, so it is counted once a minute. */
+export async function announcedToErase(now: Date): Promise<number> {
+  const { eraseMonths, eraseSince } = await officeSettingsOf()
+  if (eraseMonths === 0) return 0
+  const key = `${eraseMonths} ${eraseSince} ${toMinutes(now)}`
+  return counted.get(key) ?? counted.set(key, (await dueToErase(now)).announced)
 }
