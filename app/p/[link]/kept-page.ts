@@ -1,7 +1,6 @@
 import { gunzipSync, gzipSync } from "node:zlib"
 import { ownPageState } from "@/lib/itineraries/queries/own-state"
 import { fingerprint } from "@/lib/kernel/fingerprint"
-import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -14,6 +13,12 @@ type Kept = { readonly state: string; readonly packed: Uint8Array<ArrayBuffer>; 
 /** About 4 kB each. */
 const kept = new Recent<Kept>(5000)
 
+/** Each link's minutes begin at a second of their own. Otherwise the pages of all who are reading would be written at once. */
+function minuteOf(link: string): number {
+  const shift = [...link].reduce((sum, sign) => sum + sign.charCodeAt(0), 0) % 60
+  return Math.floor((clock.now().getTime() / 1000 + shift) / 60)
+}
+
 /**
  * A delegate's own page, written again only when their data, their language, their text size or the minute have changed (decision 054).
  * The database is asked at every request, before the page is read: so a copy is never older than its state.
@@ -21,7 +26,7 @@ const kept = new Recent<Kept>(5000)
 export async function keptPage(link: string, asked: Headers): Promise<Response> {
   const stored = await ownPageState(link)
   if (!stored) return gonePage()
-  const state = `${stored} ${await currentLocale()} ${await currentTextSize()} ${toMinutes(clock.now())}`
+  const state = `${stored} ${await currentLocale()} ${await currentTextSize()} ${minuteOf(link)}`
   let page = kept.get(link)
   if (page?.state !== state) {
     const fresh = await ownPage(link, {})

@@ -1,19 +1,19 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { perRequest } from "@/lib/platform/per-request"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { maySeeEvent } from "../policy"
 import { type EventHead, eventSettings, type Membership } from "../schema"
 
 export type EventAccess = { event: EventHead; membership: Membership }
 
-const readEvent = (tx: Tx, id: string, userId: string) =>
-  tx.event.findUnique({ where: { id }, include: { members: { where: { userId }, select: { areas: true } } } })
-const readForPage = perRequest((id: string, userId: string) => Promise.resolve(readEvent(db(), id, userId)))
+const readEvent = readOncePerPage((tx, id: string, userId: string) =>
+  tx.event.findUnique({ where: { id }, include: { members: { where: { userId }, select: { areas: true } } } }),
+)
 
 /** The event and the actor's membership in it. Null when the event does not exist or the actor may not see it. */
-export async function eventFor(actor: Actor, eventId: string, tx?: Tx): Promise<EventAccess | null> {
+export async function eventFor(actor: Actor, eventId: string, tx: Tx = db()): Promise<EventAccess | null> {
   const userId = actor.kind === "user" ? actor.id : ""
-  const row = await (tx ? readEvent(tx, eventId, userId) : readForPage(eventId, userId))
+  const row = await readEvent(tx, eventId, userId)
   if (!row) return null
   const membership = row.members[0] ?? null
   if (!maySeeEvent(actor, membership)) return null

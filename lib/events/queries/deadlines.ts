@@ -1,26 +1,31 @@
 import { toMinutes } from "@/lib/kernel/interval"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
-import type { LeadGround, TaskDeadline } from "../rules/lead-time"
+import type { LeadGround, MeetingTimes, TaskDeadline } from "../rules/lead-time"
 import type { EventHead } from "../schema"
 
 export type EventDays = Pick<EventHead, "id" | "startsOn" | "endsOn" | "zone">
 
-/** What the deadlines of an event are counted from, as it is stored. Callers check permissions. */
-export async function leadGroundOf(
-  { id: eventId, startsOn, endsOn, zone }: EventDays,
-  tx: Tx = db(),
-): Promise<LeadGround> {
+async function meetingTimesOf(eventId: string, tx: Tx): Promise<MeetingTimes[]> {
   const rows = await tx.meeting.findMany({
     where: { eventId },
     select: { id: true, startsAt: true, endsAt: true, cancelledAt: true },
   })
-  const meetings = rows.map(({ id, startsAt, endsAt, cancelledAt }) => ({
+  return rows.map(({ id, startsAt, endsAt, cancelledAt }) => ({
     id,
     from: startsAt && toMinutes(startsAt),
     to: endsAt && toMinutes(endsAt),
     cancelled: cancelledAt !== null,
   }))
+}
+
+/** What the deadlines of an event are counted from. `known`: its meetings, if they have been read already. Callers check permissions. */
+export async function leadGroundOf(
+  { id: eventId, startsOn, endsOn, zone }: EventDays,
+  tx: Tx = db(),
+  known?: readonly MeetingTimes[],
+): Promise<LeadGround> {
+  const meetings = known ?? (await meetingTimesOf(eventId, tx))
   return { event: { startsOn, endsOn, zone }, ownDays: (await officeSettingsOf(tx)).ownDays, meetings }
 }
 

@@ -4,16 +4,20 @@ import { type MeetingTimes, movedDeadlines } from "../rules/lead-time"
 
 /**
  * Stores the deadlines of unfinished tasks as `movedDeadlines` gives them. Call it when meetings or the event have moved, with the
- * meetings as they were `earlier`, and for `only` those tasks that were finished or deleted meanwhile.
+ * meetings as they were `earlier` and are `now`, and for `only` those tasks that were finished or deleted meanwhile.
  */
 export async function recountLeadTimes(
   tx: Tx,
   event: EventDays,
-  { earlier = [], only }: { earlier?: readonly MeetingTimes[]; only?: ReadonlySet<string> } = {},
+  {
+    earlier = [],
+    now,
+    only,
+  }: { earlier?: readonly MeetingTimes[]; now?: readonly MeetingTimes[]; only?: ReadonlySet<string> } = {},
 ): Promise<void> {
   const tasks = (await openDeadlinesOf(event.id, tx)).filter(({ id }) => only?.has(id) ?? true)
   if (tasks.length === 0) return
-  const moved = movedDeadlines(tasks, earlier, await leadGroundOf(event, tx))
+  const moved = movedDeadlines(tasks, earlier, await leadGroundOf(event, tx, now))
   if (moved.length === 0) return
   await tx.$executeRaw`
     UPDATE "Task" SET "dueAt" = due.at, revision = revision + 1

@@ -36,3 +36,10 @@ export async function meetingPlansOf(
     }),
   )
 }
+
+/** A meeting that this transaction has just written. */
+export async function writtenMeeting(tx: Tx, { eventId, id }: { eventId: string; id: string }): Promise<MeetingPlan> {
+  const [meeting] = await meetingPlansOf(eventId, tx, id)
+  if (!meeting) throw new Error(`meeting ${id} was not written`)
+  return meeting
+}

@@ -2,8 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { wholeMeeting } from "../queries/plan"
-import { planOfRow } from "../rules/stored"
+import { writtenMeeting } from "../queries/plan"
 import type { CreateMeeting, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
@@ -24,16 +23,16 @@ export const createMeeting = (actor: Actor, ask: CreateMeeting): Promise<Outcome
     const position = meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1
     const row = await tx.meeting.create({
       data: { ...checked.value.data, eventId: event.id, position, scopes: { create: scopeRows(checked.value.items) } },
-      include: wholeMeeting,
+      select: { id: true, eventId: true },
     })
-    const made = planOfRow(row)
+    const made = await writtenMeeting(tx, row)
     wrote([made])
     const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "meeting.create",
-      subject: { kind: "meeting", id: row.id, title: row.title },
+      subject: { kind: "meeting", id: row.id, title: made.title },
       after: await summary(made),
     })
     await keepMeetings(tx, actor, opened.value, "meeting_created", row.id)

@@ -17,5 +17,5 @@ export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: Ope
     })
   const retimed = meetings.some(({ id, from, to }) => earlier.get(id)?.from !== from || earlier.get(id)?.to !== to)
   if (retimed || turned.length > 0 || meetings.length !== earlier.size)
-    await recountLeadTimes(tx, event, { earlier: [...earlier.values()] })
+    await recountLeadTimes(tx, event, { earlier: [...earlier.values()], now: meetings })
 }

@@ -2,8 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { wholeMeeting } from "../queries/plan"
-import { planOfRow } from "../rules/stored"
+import { writtenMeeting } from "../queries/plan"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingRefusal, UpdateMeeting } from "../schema"
 import { rewriteHolds } from "./holds"
@@ -33,9 +32,9 @@ export const updateMeeting = (
     const row = await tx.meeting.update({
       where: { id: before.id },
       data: { ...data, revision: { increment: 1 }, scopes: { create: scopeRows(items) } },
-      include: wholeMeeting,
+      select: { id: true, eventId: true },
     })
-    const after = planOfRow(row)
+    const after = await writtenMeeting(tx, row)
     wrote([after])
     const booked = before.from !== from || before.to !== to || before.roomId !== data.roomId
     const holds = await rewriteHolds(tx, opened.value, new Set(booked ? [row.id] : []))
@@ -43,9 +42,9 @@ export const updateMeeting = (
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "meeting.update",
-      subject: { kind: "meeting", id: row.id, title: row.title },
+      subject: { kind: "meeting", id: row.id, title: after.title },
       ...summaryChanges(await summary(before), await summary(after)),
     })
     await keepMeetings(tx, actor, opened.value, "meeting_changed", row.id)
-    return accept({ revision: row.revision })
+    return accept({ revision: after.revision })
   })

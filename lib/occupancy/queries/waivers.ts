@@ -1,10 +1,13 @@
 import type { Cover } from "@/lib/findings/schema"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { inForce } from "../rules/waiver"
 
 /** Who waived a finding, why, when, and until when (null = without end). */
 export type WaivedBy = Cover & { reason: string; userName: string; at: Date; until: Date | null }
+
+const readWaivers = readOncePerPage((tx, eventId: string) => tx.waiver.findMany({ where: { eventId } }))
 
 /**
  * The waivers of an event that are valid now, by the key of the finding. A waiver ends on its date, or when the finding
@@ -15,7 +18,7 @@ export async function waiversInForce(
   tx: Tx,
   now: Date = clock.now(),
 ): Promise<ReadonlyMap<string, WaivedBy>> {
-  const rows = await tx.waiver.findMany({ where: { eventId } })
+  const rows = await readWaivers(tx, eventId)
   return new Map(
     rows
       .filter((row) => inForce(row, now))

@@ -1,15 +1,17 @@
 import { type Chosen, chosenFor } from "@/lib/findings/rules/find"
 import { db, type Tx } from "@/lib/platform/db"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { type OfficeSettings, officeSettings } from "../schema"
+
+const readSettings = readOncePerPage(async (tx) =>
+  completeSettings((await tx.officeSettings.findUnique({ where: { id: "office" } }))?.settings),
+)
 
 /**
  * The office's settings, with defaults for whatever is missing or invalid. They contain no personal data, so there is
  * no permission check.
  */
-export async function officeSettingsOf(tx: Tx = db()): Promise<OfficeSettings> {
-  const row = await tx.officeSettings.findUnique({ where: { id: "office" } })
-  return completeSettings(row?.settings)
-}
+export const officeSettingsOf = (tx: Tx = db()): Promise<OfficeSettings> => readSettings(tx)
 
 /** The severities of checks that were chosen for an event, by itself or by the office. */
 export const severitiesOf = async (event: { settings: { severities: Chosen } }, tx: Tx = db()): Promise<Chosen> =>

@@ -1,21 +1,24 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { mayReadVenues } from "../policy"
 import { roomOfRow, travelOfRows } from "../rules/stored"
 import type { RoomDto, TravelMinutes, VenueDto } from "../schema"
 
 const withVenue = { venue: true, hall: { select: { id: true } } } satisfies Prisma.RoomInclude
 
-/** All rooms in the office's order, read as one JSON value, because most pages and changes need them. Callers check permissions. */
-export async function plainRooms(tx: Tx = db()): Promise<RoomDto[]> {
+const readRooms = readOncePerPage(async (tx) => {
   const [found] = await tx.$queryRaw<{ rows: string }[]>`
     ${PREPARED} SELECT coalesce(json_agg(room ORDER BY venue.position, venue.name, r.position, r.name), '[]')::text AS rows
     FROM "Room" r JOIN "Venue" venue ON venue.id = r."venueId",
       LATERAL (SELECT r.*, venue, (SELECT json_build_object('id', id) FROM "Hall" WHERE "roomId" = r.id) AS hall) room`
   const rows: Parameters<typeof roomOfRow>[0][] = JSON.parse(found?.rows ?? "[]")
   return rows.map(roomOfRow)
-}
+})
+
+/** All rooms in the office's order, read as one JSON value, because most pages and changes need them. Callers check permissions. */
+export const plainRooms = async (tx: Tx = db()): Promise<RoomDto[]> => [...(await readRooms(tx))]
 
 /** Travel minutes, for rules inside a transaction. No permission check. */
 export async function plainTravel(tx: Tx = db()): Promise<TravelMinutes> {

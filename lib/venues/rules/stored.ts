@@ -17,11 +17,11 @@ type RoomRow = Omit<RoomDto, "venueName" | "address" | "layouts" | "capacity" | 
   readonly openDays: string
 }
 
-const layoutsOf = (value: unknown): RoomDto["layouts"] => z.array(roomLayout).catch([]).parse(value)
+const storedLayouts = z.array(roomLayout).catch([])
 
 /** Converts a stored room to the form the rules use. */
 export function roomOfRow(row: RoomRow): RoomDto {
-  const layouts = layoutsOf(row.layouts)
+  const layouts = storedLayouts.parse(row.layouts)
   return {
     id: row.id,
     venueId: row.venueId,
