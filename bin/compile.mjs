@@ -7,6 +7,9 @@ import { COMPILED, MANIFEST, root, stampOf } from "./load.mjs"
 
 const ENTRIES = ["lib/cli/main", "lib/cli/arrange/worker", "lib/platform/aside/tasks", "lib/platform/asker"]
 
+/** A command that scripts call often. It gets one file: as a hundred shared pieces it takes a tenth of a second longer to start. */
+const IN_ONE_FILE = "lib/cli/check"
+
 /** Packages of many small modules, which Node would read one by one. All others are loaded from node_modules. */
 const INLINED = /^(?:zod|date-fns|@date-fns\/|next-intl|use-intl|intl-messageformat|icu-minify|pinyin-pro|@formatjs\/)/
 
@@ -30,22 +33,37 @@ const packages = {
     }),
 }
 
-export async function compile() {
-  const modules = [...new Set([...ENTRIES, ...modulesRunAside()])]
-  rmSync(COMPILED, { recursive: true, force: true })
+const leaveOut = {
+  name: "leave-out",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^\.\/[\w-]+$/ }, ({ path, resolveDir }) =>
+      join(resolveDir, path) === join(root, IN_ONE_FILE) ? { path: `${path}.js`, external: true } : undefined,
+    ),
+}
+
+/** Returns the files that were read. */
+async function bundle(modules, options) {
   const { metafile } = await build({
     absWorkingDir: root,
     entryPoints: modules.map((module) => ({ in: `${module}.ts`, out: module })),
     outdir: COMPILED,
-    chunkNames: "shared/[name]-[hash]",
     bundle: true,
-    splitting: true,
     platform: "node",
     format: "esm",
     target: "node20",
     metafile: true,
-    plugins: [packages],
+    ...options,
   })
-  const sources = ["package-lock.json", ...Object.keys(metafile.inputs).filter((file) => file.startsWith("lib/"))]
+  return Object.keys(metafile.inputs)
+}
+
+export async function compile() {
+  const modules = [...new Set([...ENTRIES, ...modulesRunAside()])]
+  rmSync(COMPILED, { recursive: true, force: true })
+  const read = await Promise.all([
+    bundle(modules, { splitting: true, chunkNames: "shared/[name]-[hash]", plugins: [packages, leaveOut] }),
+    bundle([IN_ONE_FILE], { plugins: [packages] }),
+  ])
+  const sources = ["package-lock.json", ...new Set(read.flat().filter((file) => file.startsWith("lib/")))]
   writeFileSync(MANIFEST, JSON.stringify({ sources, stamp: stampOf(sources) }))
 }

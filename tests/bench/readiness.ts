@@ -120,8 +120,9 @@ export async function bench(): Promise<BenchLine[]> {
   writeFileSync(file, made.bytes)
   const huiwu = (...words: string[]) =>
     spawnSync(process.execPath, ["bin/huiwu.mjs", ...words], { encoding: "utf8", maxBuffer: 2 ** 26 })
-  const checked = await middleOf(3, () => JSON.parse(huiwu("check", file, "--json").stdout))
-  const started = await middleOf(3, () => huiwu("check", "--help"))
+  const checked = await middleOf(5, () => JSON.parse(huiwu("check", file, "--json").stdout))
+  const started = await middleOf(5, () => huiwu("check", "--help"))
+  const bare = await middleOf(5, () => spawnSync(process.execPath, ["--eval", ""]))
   const { address, stop } = await startProduct(data, await freePort())
   let answer: Response | undefined
   const firstByte = (page: string) =>
@@ -142,6 +143,11 @@ export async function bench(): Promise<BenchLine[]> {
   return [
     ...made.lines,
     line("Readiness board, first byte", board, 200, `the list of events: ${list.toFixed(0)} ms`),
-    line("Checked from the file", checked, 1000, `starting the command: ${started.toFixed(0)} ms`),
+    line(
+      "Checked from the file",
+      checked,
+      1000,
+      `starting the command: ${started.toFixed(0)} ms, Node alone: ${bare.toFixed(0)} ms`,
+    ),
   ]
 }

@@ -1,14 +1,16 @@
+import { z } from "zod"
 import { decideDays } from "@/lib/events/rules/days"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { UNTIL_FIRST_FAULT } from "@/lib/kernel/first-fault"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { oncePer } from "@/lib/kernel/recent"
 import { unstorable } from "@/lib/kernel/storable"
 import { ringsIn } from "@/lib/meetings/rules/tree"
 import { circleAmong } from "@/lib/tasks/rules/dependencies"
 import { parseHall } from "@/lib/venues/rules/hall-check"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { UNIQUE_KEYS } from "../schema/keys"
-import { FILE_TABLES, type FileTable, type FileTables, fileColumns } from "../schema/tables"
+import { FILE_TABLES, type FileTable, type FileTables, fileColumns, fileTables } from "../schema/tables"
 
 export const rowsIn = (tables: FileTables, table: FileTable): readonly Record<string, unknown>[] => tables[table]
 
@@ -91,9 +93,20 @@ function impossible({ Event, Meeting, Task, Hall, Presence, DutyShift }: FileTab
   return Object.entries(faults).flatMap(([place, at]) => (at < 0 ? [] : place.replace("#", String(at))))[0]
 }
 
+/** From so many rows on, compiling the schema of a table takes less time than it saves. */
+const MANY_ROWS = 500
+const compiled = oncePer((schema: z.ZodType) => z.compile(schema))
+
+/** The schema of a file, which reads these tables faster where they are long. */
+function schemaFor(tables: unknown): z.ZodType<EventFile> {
+  const long = FILE_TABLES.filter((table) => Object(tables)[table]?.length > MANY_ROWS)
+  const faster: object = Object.fromEntries(long.map((table) => [table, compiled(fileTables.shape[table])]))
+  return eventFile.extend({ tables: fileTables.extend(faster) })
+}
+
 /** Reads the text of an event file whole. Refusals: event_file_broken, event_file_newer, and with the place event_file_wrong, event_file_stray_id. */
 export function parseEventFile(text: string): Outcome<EventFile> {
-  let value: { format?: unknown; version?: unknown } | null
+  let value: { format?: unknown; version?: unknown; tables?: unknown } | null
   try {
     value = JSON.parse(text)
   } catch {
@@ -102,7 +115,7 @@ export function parseEventFile(text: string): Outcome<EventFile> {
   if (value?.format !== "huiwu-event") return refuse({ code: "event_file_broken" })
   if (typeof value.version === "number" && value.version > FILE_VERSION)
     return refuse({ code: "event_file_newer", version: value.version })
-  const read = eventFile.safeParse(value, UNTIL_FIRST_FAULT)
+  const read = schemaFor(value.tables).safeParse(value, UNTIL_FIRST_FAULT)
   if (!read.success) {
     const [issue] = read.error.issues
     return refuse({
