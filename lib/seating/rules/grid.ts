@@ -1,3 +1,4 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { HallGeometry, Seat } from "@/lib/venues/schema"
 
 /**
@@ -34,12 +35,19 @@ export function gridOfRows(grid: Grid, from: number, to: number): Grid {
 
 type Numbered = Pick<GridSeat, "seat" | "number">
 
+/** From left to right, then from the front. A hall has far fewer distinct positions across than seats, so only those are sorted. */
+function fromLeft(seats: readonly Numbered[]): Numbered[] {
+  const sorted: Numbered[] = []
+  for (const [, behind] of [...groupedBy(seats, ({ seat }) => seat.x)].sort(([a], [b]) => a - b))
+    sorted.push(...behind.sort((a, b) => a.seat.rowIndex - b.seat.rowIndex))
+  return sorted
+}
+
 function gridOf(area: string, seats: readonly Numbered[], firstRow: number): Grid {
   const rows: GridSeat[][] = []
   const columns: GridSeat[][] = []
-  const byX = [...seats].sort((a, b) => a.seat.x - b.seat.x || a.seat.rowIndex - b.seat.rowIndex)
   let open: { x: number; rows: Set<number>; seats: GridSeat[] } | null = null
-  for (const { seat, number } of byX) {
+  for (const { seat, number } of fromLeft(seats)) {
     if (!open || seat.x - open.x > OVERLAP || open.rows.has(seat.rowIndex)) {
       open = { x: seat.x, rows: new Set(), seats: [] }
       columns.push(open.seats)

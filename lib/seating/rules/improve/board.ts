@@ -4,6 +4,9 @@ import { blockOf } from "../constraints/breaches"
 import type { Placed } from "../constraints/placed"
 import { type Change, HARD, type Score } from "./score"
 
+/** `applied`: the number of changes at which it was made. */
+type Outline = { applied: number; seats: readonly number[]; edge?: readonly number[] }
+
 /** A plan during improvement: who can move, and which seats are usable. */
 export type Board = {
   placed: Placed
@@ -16,8 +19,7 @@ export type Board = {
   open: ReadonlySet<number>
   /** Attempts that failed. They are not repeated. */
   stuck: Set<string>
-  /** The seats around each block, with the number of changes at which they were computed (edgeOf). */
-  edges: Map<readonly string[], { applied: number; seats: ReadonlySet<number> }>
+  outlines: Map<readonly string[], Outline>
 }
 
 export function boardOf(placed: Placed, score: Score, fixed: ReadonlySet<string>): Board {
@@ -33,7 +35,7 @@ export function boardOf(placed: Placed, score: Score, fixed: ReadonlySet<string>
     seat.area === "stage" || seat.blocked || placed.kept[at] === 1 ? [] : [at],
   )
   const unitOf = (id: string): readonly string[] => unitById.get(id) ?? []
-  return { placed, score, fixed, unitOf, usable, open: new Set(usable), stuck: new Set(), edges: new Map() }
+  return { placed, score, fixed, unitOf, usable, open: new Set(usable), stuck: new Set(), outlines: new Map() }
 }
 
 /** Tells for each seat whether the hard rules for this person alone allow it. Accessible seats are for wheelchair users. */
@@ -85,17 +87,23 @@ function keepsTouch({ placed, score }: Board, id: string, seat: number, worth: n
   return false
 }
 
-/** The usable seats around the block of a person's delegation. Cached until somebody moves. */
-function edgeOf({ placed, score, unitOf, open, edges }: Board, id: string): ReadonlySet<number> {
-  const unit = unitOf(id)
-  const known = edges.get(unit)
-  if (known?.applied === score.applied()) return known.seats
-  const seats = new Set<number>()
-  for (const other of unit) {
-    for (const next of placed.index.around[placed.seatOf.get(other) ?? -1] ?? []) if (open.has(next)) seats.add(next)
-  }
-  edges.set(unit, { applied: score.applied(), seats })
-  return seats
+/** The seats of a block, and the usable seats around them once they are asked for. Cached until somebody moves. */
+function outlineOf({ placed, score, outlines }: Board, unit: readonly string[]): Outline {
+  const known = outlines.get(unit)
+  if (known?.applied === score.applied()) return known
+  const seats = unit.map((id) => placed.seatOf.get(id) ?? -1).filter((seat) => seat >= 0)
+  const outline = { applied: score.applied(), seats }
+  outlines.set(unit, outline)
+  return outline
+}
+
+function edgeOf(board: Board, unit: readonly string[]): readonly number[] {
+  const outline = outlineOf(board, unit)
+  if (outline.edge) return outline.edge
+  const around = new Set<number>()
+  for (const seat of outline.seats) for (const next of board.placed.index.around[seat] ?? []) around.add(next)
+  outline.edge = [...around].filter((seat) => board.open.has(seat))
+  return outline.edge
 }
 
 /** The maximum number of seats tried in each round of the search around a person. */
@@ -117,9 +125,13 @@ export function bestStep(board: Board, id: string, wanted: readonly number[], wo
   const isAllowed = allowedFor(board, id)
   const isWanted = setOf(wanted)
   const suits = (seat: number): boolean => seat !== from && isWanted.has(seat) && isAllowed(seat)
-  const own = () => unit.map((other) => placed.seatOf.get(other) ?? from).filter(suits)
+  const own = () => outlineOf(board, unit).seats.filter(suits)
   // Who must stay with their block looks only around it, however large the hall is.
-  const further = () => (score.blockWorth(id) > worth ? [...edgeOf(board, id)] : wanted).filter(suits)
+  let beyond: number[] | undefined
+  const further = () => {
+    beyond ??= (score.blockWorth(id) > worth ? edgeOf(board, unit) : wanted).filter(suits)
+    return beyond
+  }
   const mayGo = (seat: number): boolean => {
     if (!keepsTouch(board, id, seat, worth)) return false
     const other = placed.takenBy[seat] ?? null
