@@ -85,7 +85,7 @@ async function inStore(actor: UserActor) {
   const moved = await afterEach((run) => move(run % 2 === 0 ? plenaries[0] : meetings[10 + run]?.id))
   const patched = (patchOf: (run: number) => ParticipantPatch) =>
     afterEach((run) => updateParticipant(actor, { eventId, id: `deputy-${100 + run}`, patch: patchOf(run) }))
-  const posted = await patched(() => ({ post: "主任" }))
+  const phoned = await patched((run) => ({ phone: String(13_900_000_000 + run) }))
   const renamed = await patched((run) => ({ name: inventedName(4000 + run) }))
   const ground = {
     now: NOW,
@@ -107,7 +107,7 @@ async function inStore(actor: UserActor) {
     line("All checks, read from the database", cold, 300, "3,000 people, 120 meetings, 1,500 tasks"),
     line("… after a task was edited", edited, 30),
     line("… after a meeting was moved", moved, 30, "the seated plenary and debates by turns"),
-    line("… after somebody's post was changed", posted, 30),
+    line("… after somebody's phone was changed", phoned, 30),
     line("… after somebody's name was changed", renamed, 30, "the seats of 3,000 are checked again"),
     line("A task read from a line", parsed, 5),
   ]

@@ -1,3 +1,4 @@
+import type { Pool } from "pg"
 import { beforeEach, expect, test } from "vitest"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
@@ -87,4 +88,15 @@ test("a full disk is told as such, and everything else is a fault of the program
   const error: unknown = await wrong.catch((caught) => caught)
   expect(breakdownOf(error)).toBeNull()
   expect(() => refuseTrouble(error)).toThrow()
+})
+
+test("a connection that ends between the pool and its transaction does not end the process", async () => {
+  const { pool } = (globalThis as unknown as { huiwuPrisma: { pool: Pool } }).huiwuPrisma
+  const taken = await pool.connect()
+  const ended = new Promise((resolve) => taken.once("end", resolve))
+  await cut()
+  await ended
+  await expect(taken.query("SELECT 1")).rejects.toThrow(/not queryable/)
+  taken.release()
+  expect(await names()).toEqual([])
 })

@@ -85,11 +85,15 @@ function toReseat(before: ConflictPlan, now: ConflictPlan): MeetingPlan[] {
 async function seatsAfter(before: EventSnapshot, plan: ConflictPlan, changes: Changes): Promise<SeatParts> {
   if (changes.has("seats") || plan.participants !== before.plan.participants)
     return seatPartsOf(before.event, plan, db())
-  if (plan === before.plan) return before
-  const meetings = toReseat(before.plan, plan)
+  // Diets are not part of the plan, but matter at a banquet.
+  const banquets = changes.has("people")
+    ? before.stages.flatMap(({ meetingId, banquet }) => (banquet ? meetingId : []))
+    : []
+  if (plan === before.plan && banquets.length === 0) return before
+  const changed = new Set([...toReseat(before.plan, plan).map(({ id }) => id), ...banquets])
+  const meetings = plan.meetings.filter(({ id }) => changed.has(id))
   const read =
     meetings.length > 0 ? await seatPartsOf(before.event, { ...plan, meetings }, db()) : { seating: [], stages: [] }
-  const changed = new Set(meetings.map(({ id }) => id))
   const merged = <T extends { meetingId: string }>(old: readonly T[], fresh: readonly T[]) => {
     const kept = old.filter(({ meetingId }) => !changed.has(meetingId))
     const byId = new Map([...kept, ...fresh].map((part) => [part.meetingId, part]))

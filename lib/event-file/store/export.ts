@@ -56,17 +56,20 @@ async function readTablesOf(eventId: string): Promise<FileTables> {
   return Object.fromEntries(found.map(({ name, rows }) => [name, JSON.parse(rows)])) as FileTables
 }
 
+/** The waivers and gate closings as a file names them. The members that they cover are stored, but are no columns of the file. */
+async function signedOf(event: EventHead, read: FileTables) {
+  const [{ findings }, waivers, closings] = await Promise.all([
+    findingStream(event, db()),
+    db().waiver.findMany({ where: { eventId: event.id } }),
+    db().gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
+  ])
+  return signedInFile(read, findings, waivers, closings)
+}
+
 /** The contents of an event's file. Callers check permissions. */
 export async function eventFileOf(event: EventHead, personalData: boolean, now: Date): Promise<EventFile> {
-  const eventId = event.id
-  const read = await readTablesOf(eventId)
-  const findings = read.Waiver.length + read.GateClosing.length > 0 ? (await findingStream(event, db())).findings : []
-  const [waivers, closings, office] = await Promise.all([
-    db().waiver.findMany({ where: { eventId } }),
-    db().gateClosing.findMany({ where: { meeting: { eventId } } }),
-    officeSettingsOf(),
-  ])
-  const whole = { ...read, ...signedInFile(read, findings, waivers, closings) }
+  const [read, office] = await Promise.all([readTablesOf(event.id), officeSettingsOf()])
+  const whole = read.Waiver.length + read.GateClosing.length > 0 ? { ...read, ...(await signedOf(event, read)) } : read
   return {
     format: "huiwu-event",
     version: FILE_VERSION,

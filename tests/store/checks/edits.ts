@@ -33,9 +33,33 @@ import { pickerOf } from "@/tests/support/random"
 import { EVE, sessionOnDuty } from "../day/session"
 import { at } from "../publish/session"
 
-/** The session on duty with a guest, who may send a substitute. */
+/** A dinner at which these people share the second table. */
+async function addBanquet(eventId: string, guests: readonly string[]): Promise<void> {
+  const rows = ["1", "2"].map((label) => ({ label, blocks: [8], main: label === "1" }))
+  const section = {
+    name: "宴会厅",
+    layout: { kind: "round", columns: 2 },
+    rows,
+    numbering: { scheme: "left-to-right" },
+  }
+  const { id: venueId } = await db().venue.findFirstOrThrow()
+  const { id: roomId } = await db().room.create({ data: { venueId, name: "宴会厅", layouts: [] } })
+  const hall = await db().hall.create({
+    data: { roomId, name: "宴会厅", description: { name: "宴会厅", sections: [section] } },
+  })
+  const time = { startsAt: at("2027-01-14", "08:00"), endsAt: at("2027-01-14", "09:00") }
+  const scopes = { create: [{ role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY" }] }
+  const { id: meetingId } = await db().meeting.create({
+    data: { eventId, title: "宴会", kind: "MEAL", roomId, position: 2, scopes, ...time },
+  })
+  const create = guests.map((participationId, seat) => ({ participationId, seatId: `0/1/${seat}` }))
+  await db().seatingPlan.create({ data: { eventId, meetingId, hallId: hall.id, assignments: { create } } })
+}
+
+/** The session on duty with a banquet, and with a guest who may send a substitute. */
 export async function sessionToEdit() {
   const session = await sessionOnDuty()
+  await addBanquet(session.eventId, Object.values(session.people))
   const { id: personId } = await db().person.create({ data: { name: "钱七" } })
   const guest = await db().participation.create({ data: { eventId: session.eventId, personId, category: "OBSERVER" } })
   return { ...session, guestId: guest.id }
@@ -164,6 +188,8 @@ function ofPeople(session: Session, random: Random): Edits {
     rank: () => patch({ rank: 1 + random(3) }),
     renumber: () => patch({ listNumber: random(9) }),
     reach: () => patch({ phone: pick(["", "13900000001"]), email: "" }),
+    diet: () =>
+      updateParticipant(organiser, { eventId, id: listed[0] ?? "", patch: { diet: pick(["halal", "halal", ""]) } }),
     leave: () => {
       const scope = leavePart.parse(pick(["day:2027-01-13", "afternoon:2027-01-13", `meeting:${opening}`]))
       return askLeave(byLink(pick(listed)), { scope, reason: `住院${random(3)}` }, null, EVE)

@@ -22,8 +22,8 @@ const compared = ({ snapshot, findings }: FindingStream) => ({
   findings: JSON.stringify(findings),
 })
 
-/** Chance seldom ends an absence that was approved, and nothing else at the same time. */
-const FIRST = [["substitute", "leaveOnDuty"], ["approve"], ["leaveOnDuty"], ["comes"]]
+/** Chance seldom ends an absence that was approved, or changes a diet, and nothing else at the same time. */
+const FIRST = [["substitute", "leaveOnDuty"], ["approve"], ["leaveOnDuty"], ["comes"], ["diet"], ["diet"], ["diet"]]
 
 test("after any edits, what is read again is what a full run reads and finds", { timeout: 180_000 }, async () => {
   const session = await sessionToEdit()

@@ -8,13 +8,13 @@ import { toMinutes } from "@/lib/kernel/interval"
 import type { OfficeSettings } from "@/lib/office/schema"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import type { FileTables } from "../../schema/tables"
-import { byId, dated, rowAt, sortedBy, timeOf } from "./rows"
+import { byId, dated, millisecondsOf, rowAt, sortedBy } from "./rows"
 
 /** What the checks of attendance read. */
 export function dayIn({ MandateChange, Participation, Register }: FileTables): DayFacts {
   const places = byId(Participation)
   return {
-    mandates: sortedBy(MandateChange, ({ at }) => [timeOf(at)])
+    mandates: sortedBy(MandateChange, ({ at }) => [millisecondsOf(at)])
       .filter(({ participationId }) => rowAt(places, participationId).category === "DEPUTY")
       .map((row) => dated(row, "at")),
     open: Register.flatMap(({ meetingId, endedAt }) => (endedAt === null ? meetingId : [])),
@@ -28,7 +28,7 @@ export function dutyIn(
   { ownDays }: OfficeSettings,
   presence: Presence,
 ): DutyFacts {
-  const shifts = sortedBy(tables.DutyShift, ({ startsAt, role }) => [timeOf(startsAt), role]).map(
+  const shifts = sortedBy(tables.DutyShift, ({ startsAt, role }) => [millisecondsOf(startsAt), role]).map(
     ({ eventId: _, ...row }) =>
       shiftOfRow({ ...dated(row, "startsAt", "endsAt", "takenAt"), revision: 0 }, { zone: event.zone, ownDays }),
   )
@@ -36,7 +36,7 @@ export function dutyIn(
     ({ participationId: id, role, since }) => ({ id, role, since: since === null ? null : toMinutes(new Date(since)) }),
   )
   const ids = new Set([...members.map(({ id }) => id), ...shifts.flatMap(({ holderId }) => holderId ?? [])])
-  const leave = sortedBy(tables.DutyLeave, ({ startsAt }) => [timeOf(startsAt)])
+  const leave = sortedBy(tables.DutyLeave, ({ startsAt }) => [millisecondsOf(startsAt)])
     .filter(({ participationId }) => ids.has(participationId))
     .map((row) => dated(row, "startsAt", "endsAt"))
   return {
@@ -51,7 +51,7 @@ export function dutyIn(
 /** The contingency plans, and the incidents, newest first. */
 export function troubleIn({ ContingencyPlan, Incident, IncidentEntry }: FileTables): TroubleFacts {
   const entries = groupedBy(
-    sortedBy(IncidentEntry, ({ at, id }) => [timeOf(at), id]).map(({ photo: _, at, ...entry }) => ({
+    sortedBy(IncidentEntry, ({ at, id }) => [millisecondsOf(at), id]).map(({ photo: _, at, ...entry }) => ({
       ...entry,
       at: toMinutes(new Date(at)),
     })),

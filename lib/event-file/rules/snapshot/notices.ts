@@ -7,7 +7,7 @@ import type { Participant } from "@/lib/people/schema"
 import type { UnitFacts } from "@/lib/units/checks"
 import { unitMembers } from "@/lib/units/rules/members"
 import type { FileTables } from "../../schema/tables"
-import { byId, rowAt, sortedBy, timeOf } from "./rows"
+import { byId, millisecondsOf, rowAt, sortedBy } from "./rows"
 
 // The server asks these questions in SQL, of thousands of receipts: lib/notices/queries/facts.ts and lib/units/queries/units.ts.
 
@@ -33,7 +33,8 @@ function visitsIn({ PersonalLink }: FileTables): (participationId: string, since
   const links = groupedBy(PersonalLink, ({ participationId }) => participationId)
   return (participationId, since) =>
     (links.get(participationId) ?? []).some(
-      ({ lastOpenedAt }) => lastOpenedAt !== null && since !== null && timeOf(lastOpenedAt) >= timeOf(since),
+      ({ lastOpenedAt }) =>
+        lastOpenedAt !== null && since !== null && millisecondsOf(lastOpenedAt) >= millisecondsOf(since),
     )
 }
 
@@ -51,7 +52,7 @@ function receiptsIn(tables: FileTables) {
   const latest = new Map(sortedBy(copies, ({ number }) => [number]).map((copy) => [copy.id, copy]))
   return [...latest.values()].map(({ id, readAt, notice, number = 0 }) => {
     const answer = answersOf.get(id)?.find((given) => answers(given, notice))
-    const answeredSince = answer !== undefined && timeOf(answer.saidAt) >= timeOf(notice.createdAt)
+    const answeredSince = answer !== undefined && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)
     const unseen = number > 1 && !answeredSince && readAt === null && !hasLooked(id, notice.createdAt)
     return { id, unanswered: !answer, unseen, outdated: !unseen && (answer?.seenVersion ?? number) < number }
   })
@@ -68,7 +69,7 @@ export function noticesIn(tables: FileTables): NoticeFacts {
   const places = byId(tables.Participation)
   const persons = byId(tables.Person)
   const hasLooked = visitsIn(tables)
-  const [first] = sortedBy(tables.Notice, ({ createdAt }) => [timeOf(createdAt)])
+  const [first] = sortedBy(tables.Notice, ({ createdAt }) => [millisecondsOf(createdAt)])
   return {
     firstSentAt: first ? toMinutes(new Date(first.createdAt)) : null,
     never: tables.Participation.flatMap(({ id, category }) =>
@@ -100,19 +101,19 @@ function callsDueIn(tables: FileTables, { settings }: EventHead, now: Date): str
   if (hours === undefined) return []
   const answersOf = answersByPerson(tables)
   const recipients = groupedBy(tables.NoticeRecipient, ({ noticeId }) => noticeId)
-  const ahead = tables.Meeting.filter(({ startsAt }) => startsAt !== null && timeOf(startsAt) > now.getTime())
+  const ahead = tables.Meeting.filter(({ startsAt }) => startsAt !== null && millisecondsOf(startsAt) > now.getTime())
   const isSilent = (participationId: string, notice: Notice): boolean =>
     !answersOf
       .get(participationId)
       ?.some(
         (answer) =>
           answers(answer, notice) ||
-          (notice.asksAbout !== "NOTICE" && timeOf(answer.saidAt) >= timeOf(notice.createdAt)),
+          (notice.asksAbout !== "NOTICE" && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)),
       )
   return sortedBy(tables.Notice, ({ id }) => [id])
     .filter(
       ({ wantsAnswer, answerBy }) =>
-        wantsAnswer && answerBy !== null && timeOf(answerBy) <= now.getTime() + hours * 3_600_000,
+        wantsAnswer && answerBy !== null && millisecondsOf(answerBy) <= now.getTime() + hours * 3_600_000,
     )
     .filter(({ meetingId }) => ahead.some(({ id }) => id === (meetingId ?? id)))
     .filter((notice) => recipients.get(notice.id)?.some(({ participationId }) => isSilent(participationId, notice)))

@@ -16,7 +16,7 @@ import { presenceOfRows } from "@/lib/presence/rules/stored"
 import { roomOfRow, travelOfRows } from "@/lib/venues/rules/stored"
 import type { RoomDto } from "@/lib/venues/schema"
 import type { FileTables } from "../../schema/tables"
-import { byId, dated, rowAt, sortedBy, timeOf } from "./rows"
+import { byId, dated, millisecondsOf, rowAt, sortedBy } from "./rows"
 
 const PARTICIPANT = [
   "id",
@@ -83,7 +83,7 @@ export function presenceIn({ Presence }: FileTables): Presence {
     standing.flatMap(({ answer, participationId }) => (answer === "ATTEND" ? [] : participationId)),
   )
   return presenceOfRows(
-    sortedBy(standing, ({ saidAt, id }) => [timeOf(saidAt), id])
+    sortedBy(standing, ({ saidAt, id }) => [millisecondsOf(saidAt), id])
       .filter(({ participationId }) => asking.has(participationId))
       .map((row) => dated(row, "from", "to", "saidAt")),
   )

@@ -6,14 +6,14 @@ import type { PlanSnapshot } from "@/lib/itineraries/schema"
 import { planFormat } from "@/lib/itineraries/schema/plan"
 import { oncePer } from "@/lib/kernel/recent"
 import type { FileTables } from "../../schema/tables"
-import { dated, sortedBy, timeOf } from "./rows"
+import { dated, millisecondsOf, sortedBy } from "./rows"
 import { newestReleases } from "./seats"
 
 const planOf = oncePer(({ snapshot }: { snapshot: unknown }): PlanSnapshot => planFormat.open(snapshot))
 
 /** What the checks of printed papers read. `t`: the Chinese words of documents. */
 export function printsIn(tables: FileTables, t: DocumentWords): Pick<EventSnapshot, "prints" | "papers"> {
-  const records = sortedBy(tables.PrintRecord, ({ createdAt, id }) => [timeOf(createdAt), id])
+  const records = sortedBy(tables.PrintRecord, ({ createdAt, id }) => [millisecondsOf(createdAt), id])
     .reverse()
     .map((row) => ({
       ...dated(row, "createdAt"),

@@ -10,7 +10,7 @@ export const sortedBy = <Row>(rows: readonly Row[], keysOf: (row: Row) => readon
     .map(({ row }) => row)
 
 /** Milliseconds since the epoch. A file may write its instants with any offset, so they cannot be compared as texts. */
-export const timeOf = (instant: string): number => Date.parse(instant)
+export const millisecondsOf = (instant: string): number => Date.parse(instant)
 
 type Dated<Row, Column extends keyof Row> = Omit<Row, Column> & {
   [Name in Column]: null extends Row[Name] ? Date | null : Date
