@@ -31,3 +31,11 @@ export const byGravity = (a: Graded, b: Graded): number => RANK[b.severity] - RA
 /** The less grave of two choices. */
 export const milder = <A extends SeverityChoice, B extends SeverityChoice>(a: A, b: B): A | B =>
   RANK[a] <= RANK[b] ? a : b
+
+type WithChoices = { readonly severities: Readonly<Partial<Record<string, SeverityChoice>>> }
+
+/** The severities that are chosen for an event, by the code of the check. Its own choice goes before the office's. */
+export const chosenFor = (office: WithChoices, event: WithChoices): WithChoices["severities"] => ({
+  ...office.severities,
+  ...event.severities,
+})

@@ -1,5 +1,6 @@
 import pg from "pg"
 import { vi } from "vitest"
+import { PREPARED } from "@/lib/platform/db"
 
 type Sent = { text?: unknown }
 const textOf = (query: unknown): string =>
@@ -24,6 +25,9 @@ export async function statementsOf(work: () => Promise<unknown>): Promise<string
  */
 export const readsOf = (table: string, statements: readonly string[], column = ""): number =>
   statements.filter((text) => {
-    const [select = "", from = ""] = text.trim().split(/\sFROM\s+/)
+    const [select = "", from = ""] = text
+      .replace(PREPARED.sql, "")
+      .trim()
+      .split(/\sFROM\s+/)
     return select.startsWith("SELECT") && select.includes(column) && new RegExp(`^("public"\\.)?"${table}"`).test(from)
   }).length

@@ -1,6 +1,7 @@
 import { CHECKS } from "@/lib/checks/rules/registry"
 import { coverAmong } from "@/lib/findings/rules/cover"
-import { chosenFor, findAll } from "@/lib/findings/rules/find"
+import { findAll } from "@/lib/findings/rules/find"
+import { chosenFor } from "@/lib/kernel/severity"
 import { inForce } from "@/lib/occupancy/rules/waiver"
 import type { EventFile } from "../schema/file"
 import { signedFromFile } from "./signed"

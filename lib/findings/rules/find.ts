@@ -5,12 +5,6 @@ import type { WorkArea } from "../schema/areas"
 /** Code of a check → the severity chosen by the office or an event. */
 export type Chosen = Readonly<Partial<Record<string, SeverityChoice>>>
 
-/** What is chosen for an event: its own choice goes before the office's. */
-export const chosenFor = (office: { severities: Chosen }, event: { severities: Chosen }): Chosen => ({
-  ...office.severities,
-  ...event.severities,
-})
-
 /**
  * Declares the checks of a noun. Does not compile when a part is missing, or when the rule can find a code that no
  * check describes.

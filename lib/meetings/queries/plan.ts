@@ -22,10 +22,11 @@ export async function meetingPlansOf(
   only: string | readonly string[] | null = null,
 ): Promise<MeetingPlan[]> {
   const [found] = await tx.$queryRaw<{ rows: string }[]>`
-    ${PREPARED} SELECT coalesce(json_agg(meeting ORDER BY position, "startsAt", id), '[]')::text AS rows FROM (
-      SELECT m.*, ARRAY(SELECT s FROM "MeetingScope" s WHERE "meetingId" = m.id ORDER BY position) AS scopes,
-        ARRAY(SELECT a FROM "AgendaItem" a WHERE "meetingId" = m.id ORDER BY position) AS agenda
-      FROM "Meeting" m WHERE "eventId" = ${eventId} ${only === null ? Prisma.empty : Prisma.sql`AND id = ANY(${[only].flat()})`}) meeting`
+    ${PREPARED} SELECT coalesce(json_agg(meeting ORDER BY m.position, m."startsAt", m.id), '[]')::text AS rows
+    FROM "Meeting" m, LATERAL (
+      SELECT m.*, ARRAY(SELECT s FROM "MeetingScope" s WHERE "meetingId" = m.id ORDER BY s.position) AS scopes,
+        ARRAY(SELECT a FROM "AgendaItem" a WHERE "meetingId" = m.id ORDER BY a.position) AS agenda) meeting
+    WHERE m."eventId" = ${eventId} ${only === null ? Prisma.empty : Prisma.sql`AND m.id = ANY(${[only].flat()})`}`
   const rows: (Omit<MeetingRow, Instant> & Record<Instant, string | null>)[] = JSON.parse(found?.rows ?? "[]")
   return rows.map((row) =>
     planOfRow({

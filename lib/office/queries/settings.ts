@@ -1,4 +1,4 @@
-import { type Chosen, chosenFor } from "@/lib/findings/rules/find"
+import { chosenFor } from "@/lib/kernel/severity"
 import { db, type Tx } from "@/lib/platform/db"
 import { readOncePerPage } from "@/lib/platform/read-once"
 import { type OfficeSettings, officeSettings } from "../schema"
@@ -14,7 +14,7 @@ const readSettings = readOncePerPage(async (tx) =>
 export const officeSettingsOf = (tx: Tx = db()): Promise<OfficeSettings> => readSettings(tx)
 
 /** The severities of checks that were chosen for an event, by itself or by the office. */
-export const severitiesOf = async (event: { settings: { severities: Chosen } }, tx: Tx = db()): Promise<Chosen> =>
+export const severitiesOf = async (event: { settings: Pick<OfficeSettings, "severities"> }, tx: Tx = db()) =>
   chosenFor(await officeSettingsOf(tx), event.settings)
 
 /** Settings as stored, with defaults for whatever is missing or invalid. */
