@@ -124,6 +124,8 @@ export async function snapshotAfter(before: EventSnapshot, changes: Changes): Pr
   if (changes.has("presence") && !isDeepStrictEqual(substitutesIn(before.plan), substitutesIn(await plan))) return null
   const work = taskRecordsAgain(event.id, before.work, changes.get("work") ?? [], changes.has("meetings"))
   const kept: KeptParts = { ...before, plan, work }
-  for (const changed of changes.keys()) for (const part of READ_AFTER[changed]) delete kept[part]
-  return wholeSnapshot(event, { kept, seats: plan.then((now) => seatsAfter(before, now, changes)) })
+  const readAnew = [...changes.keys()].flatMap((changed) => READ_AFTER[changed])
+  for (const part of readAnew) delete kept[part]
+  const now = await wholeSnapshot(event, { kept, seats: plan.then((read) => seatsAfter(before, read, changes)) })
+  return { ...now, ...Object.fromEntries(readAnew.map((part) => [part, unlessSame(before[part], now[part])])) }
 }
