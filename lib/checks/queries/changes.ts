@@ -42,6 +42,8 @@ const ENTRIES = 40
 /** Identifies the state of an event and the office. Every change writes an audit entry. `office`: the id of the office's newest. */
 export type EventState = {
   readonly revision: number
+  /** The draft has changed since the event was read. The page may then have read its plan before the newest of `entries`. */
+  readonly overtaken: boolean
   readonly office: string | null
   readonly entries: readonly (readonly [id: string, action: string, subjectId: string])[]
 }
@@ -50,16 +52,18 @@ export type EventState = {
 export async function stateOf({ id: eventId, draftRevision }: EventHead): Promise<EventState> {
   const [row] = await db().$queryRaw<Omit<EventState, "revision">[]>`
     ${PREPARED} SELECT (SELECT id::text FROM "AuditEntry" e WHERE "eventId" IS NULL ORDER BY "eventId" DESC, e.id DESC LIMIT 1) AS office,
+      EXISTS (SELECT FROM "Event" WHERE id = ${eventId} AND "draftRevision" <> ${draftRevision}) AS overtaken,
       to_json(ARRAY(SELECT json_build_array(id::text, action, "subjectId") FROM "AuditEntry"
         WHERE "eventId" = ${eventId} ORDER BY id DESC LIMIT ${Prisma.raw(String(ENTRIES))})) AS entries`
-  return { revision: draftRevision, office: null, entries: [], ...row }
+  return { revision: draftRevision, overtaken: false, office: null, entries: [], ...row }
 }
 
 /** What was changed between two states. Null when the audit log does not tell. */
 export function changedBetween(before: EventState, now: EventState): Changes | null {
   const known = new Set(before.entries.map(([id]) => id))
   const written = now.entries.filter(([id]) => !known.has(id))
-  if (before.office !== now.office || written.length === 0 || written.length === ENTRIES) return null
+  if (before.overtaken || before.office !== now.office || written.length === 0 || written.length === ENTRIES)
+    return null
   const changes = new Map<Changed, Set<string>>()
   for (const [, action, subjectId] of written) {
     const changed = CHANGED_BY.get(action) ?? CHANGED_BY.get(action.split(".")[0] ?? "")

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest"
 import { writeAudit } from "@/lib/audit/store"
+import { changedBetween, stateOf } from "@/lib/checks/queries/changes"
 import { type FindingStream, findingStream } from "@/lib/checks/queries/stream"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -65,4 +66,17 @@ test("a change is seen although a later one was committed, and read, before it",
   })
   await assign(staff[1])
   expect(await title()).toBe("开幕会")
+})
+
+test("nothing is built on what a page read while the draft was being changed", async () => {
+  const session = await sessionToEdit()
+  const { agenda } = editsOf(session, randomOf(1))
+  const outdated = await headOf(session)
+  await agenda?.()
+  const meanwhile = await stateOf(outdated)
+  const afterwards = await stateOf(await headOf(session))
+  await agenda?.()
+  const now = await stateOf(await headOf(session))
+  expect([...(changedBetween(afterwards, now)?.keys() ?? [])]).toEqual(["meetings"])
+  expect(changedBetween(meanwhile, now)).toBeNull()
 })
