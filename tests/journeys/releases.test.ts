@@ -115,6 +115,7 @@ test("cards of the release; one move makes two cards and the chart stale; only t
   await page.goto(desk())
   await told(page, /又有 2 人的座位或桌牌变动/)
   await submit(page, "两人互换")
+  await told(page, "第 3 稿由您送审")
   await approve(3)
   await page.reload()
   const panel = page
