@@ -17,6 +17,9 @@ export const contains = (outer: Interval, inner: Interval): boolean => outer.fro
 /** Converts an instant to minutes since the epoch, rounded down. */
 export const toMinutes = (instant: Date): Minutes => Math.floor(instant.getTime() / 60_000)
 export const fromMinutes = (minutes: Minutes): Date => new Date(minutes * 60_000)
+/** An instant as JSON holds it: ISO 8601, or milliseconds since the epoch. */
+export const dateOrNull = (instant: string | number | null): Date | null =>
+  instant === null ? null : new Date(instant)
 
 /** The parts of `whole` that none of `covers` covers, in order. */
 export function uncovered(whole: Interval, covers: readonly Interval[]): Interval[] {

@@ -1,6 +1,6 @@
 import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { dateOrNull, fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/meetings/checks"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
@@ -44,10 +44,9 @@ const people =
 
 /** Those whose leave was asked for late, and those who gave none of the listed reasons. Reasons stay out of findings. */
 function irregularLeaves({ plan, event, notices }: Part): DetailHit[] {
-  const dateOf = (instant: string | null) => (instant === null ? null : new Date(instant))
   const starts = new Map(scheduledOf(plan.meetings).map(({ id, from }) => [id, fromMinutes(from)]))
   const judged = notices.leaves.map(({ participationId, meetingId, from, to, saidAt, reason }) => {
-    const scope = scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) })
+    const scope = scopeOf({ meetingId, from: dateOrNull(from), to: dateOrNull(to) })
     const request = { scope, meetingStart: starts.get(meetingId ?? "") ?? null, saidAt: new Date(saidAt), reason }
     return { participationId, ...judgeLeave(request, [], event) }
   })

@@ -1,5 +1,5 @@
-import type { Pool } from "pg"
-import { beforeEach, expect, test } from "vitest"
+import { Pool } from "pg"
+import { beforeEach, expect, test, vi } from "vitest"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { breakdownOf } from "@/lib/platform/db-errors"
@@ -91,7 +91,11 @@ test("a full disk is told as such, and everything else is a fault of the program
 })
 
 test("a connection that ends between the pool and its transaction does not end the process", async () => {
-  const { pool } = (globalThis as unknown as { huiwuPrisma: { pool: Pool } }).huiwuPrisma
+  const asked = vi.spyOn(Pool.prototype, "connect")
+  await names()
+  const pool = asked.mock.contexts.find((context) => context instanceof Pool)
+  asked.mockRestore()
+  if (!pool) throw new Error("no pool was asked")
   const taken = await pool.connect()
   const ended = new Promise((resolve) => taken.once("end", resolve))
   await cut()

@@ -7,7 +7,7 @@ export type Changed = "meetings" | "people" | "presence" | "seats" | "work" | "t
 
 /**
  * What an action of the audit log changes, by its name or else by its noun. After an action that is not listed, everything is
- * read. tests/store/checks/incremental.test.ts compares the outcome of each with a full run.
+ * read. tests/store/checks/incremental.test.ts compares edits of each part with a full run.
  */
 const CHANGED_BY = new Map<string, Changed | null>([
   ["task", "work"],

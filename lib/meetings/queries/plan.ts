@@ -1,16 +1,10 @@
 import { Prisma } from "@/lib/generated/prisma/client"
+import { dateOrNull } from "@/lib/kernel/interval"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { type MeetingRow, planOfRow } from "../rules/stored"
 import type { MeetingPlan } from "../schema"
 
-/** The relations of a meeting that belong to its plan. */
-export const wholeMeeting = {
-  scopes: { orderBy: { position: "asc" } },
-  agenda: { orderBy: { position: "asc" } },
-} satisfies Prisma.MeetingInclude
-
 type Instant = "startsAt" | "endsAt" | "cancelledAt"
-const dateOf = (instant: string | null): Date | null => (instant === null ? null : new Date(instant))
 
 /**
  * The meetings of an event by position, or `only` those with these ids. Read as one JSON value, because every page and every change of the plan
@@ -31,9 +25,9 @@ export async function meetingPlansOf(
   return rows.map((row) =>
     planOfRow({
       ...row,
-      startsAt: dateOf(row.startsAt),
-      endsAt: dateOf(row.endsAt),
-      cancelledAt: dateOf(row.cancelledAt),
+      startsAt: dateOrNull(row.startsAt),
+      endsAt: dateOrNull(row.endsAt),
+      cancelledAt: dateOrNull(row.cancelledAt),
     }),
   )
 }

@@ -2,8 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { wholeMeeting } from "../queries/plan"
-import { planOfRow } from "../rules/stored"
+import { writtenMeeting } from "../queries/plan"
 import type { MeetingRefusal, SetAgenda } from "../schema"
 import { keepMeetings } from "./keep"
 import { expectCurrent, openMeetings } from "./open"
@@ -21,9 +20,8 @@ export const setAgenda = (actor: Actor, ask: SetAgenda): Promise<Outcome<{ revis
     const row = await tx.meeting.update({
       where: { id },
       data: { revision: { increment: 1 } },
-      include: wholeMeeting,
     })
-    opened.value.wrote([planOfRow(row)])
+    opened.value.wrote([await writtenMeeting(tx, row)])
     await writeAudit(tx, actor, {
       eventId: ask.eventId,
       action: "meeting.agenda",

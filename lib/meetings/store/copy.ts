@@ -4,9 +4,8 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { wholeMeeting } from "../queries/plan"
+import { writtenMeeting } from "../queries/plan"
 import { slotOf } from "../rules/meeting-time"
-import { planOfRow } from "../rules/stored"
 import type { CopyMeeting, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
@@ -61,9 +60,8 @@ export const copyMeeting = (actor: Actor, ask: CopyMeeting): Promise<Outcome<{ i
         scopes: { create: scopeRows(source.scopes) },
         agenda: { create: source.agenda.map((item, position) => ({ ...item, position })) },
       },
-      include: wholeMeeting,
     })
-    opened.value.wrote([planOfRow(row)])
+    opened.value.wrote([await writtenMeeting(tx, row)])
     const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {

@@ -23,7 +23,6 @@ export const createMeeting = (actor: Actor, ask: CreateMeeting): Promise<Outcome
     const position = meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1
     const row = await tx.meeting.create({
       data: { ...checked.value.data, eventId: event.id, position, scopes: { create: scopeRows(checked.value.items) } },
-      select: { id: true, eventId: true },
     })
     const made = await writtenMeeting(tx, row)
     wrote([made])

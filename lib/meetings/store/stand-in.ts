@@ -2,8 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { wholeMeeting } from "../queries/plan"
-import { planOfRow } from "../rules/stored"
+import { writtenMeeting } from "../queries/plan"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingRefusal } from "../schema"
 import { expectCurrent, openMeetings } from "./open"
@@ -39,9 +38,8 @@ export async function standInAt(
   const row = await tx.meeting.update({
     where: { id: meetingId },
     data: { chairText: renamed(before.chairText), revision: { increment: 1 } },
-    include: wholeMeeting,
   })
-  const after = planOfRow(row)
+  const after = await writtenMeeting(tx, row)
   opened.value.wrote([after])
   await writeAudit(tx, actor, {
     eventId: ask.eventId,

@@ -5,9 +5,8 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import type { ChangedSince } from "@/lib/steps/queries/later"
 import { meetingDependents } from "../queries/dependents"
-import { wholeMeeting } from "../queries/plan"
+import { writtenMeeting } from "../queries/plan"
 import { isAsBefore, stateOf } from "../rules/changes"
-import { planOfRow } from "../rules/stored"
 import { summaryChanges } from "../rules/summary"
 import { makesRing } from "../rules/tree"
 import type { MeetingPlan, MeetingRefusal, ScopeItem } from "../schema"
@@ -113,14 +112,12 @@ async function write(
     ? await tx.meeting.update({
         where: { id },
         data: { ...data, revision: { increment: 1 } },
-        include: wholeMeeting,
       })
     : await tx.meeting.create({
         // Above every revision it has had.
         data: { ...data, id, eventId, revision: draftRevision + 1 },
-        include: wholeMeeting,
       })
-  const written = planOfRow(row)
+  const written = await writtenMeeting(tx, row)
   opened.wrote([written])
   return accept(written)
 }

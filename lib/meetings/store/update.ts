@@ -32,7 +32,6 @@ export const updateMeeting = (
     const row = await tx.meeting.update({
       where: { id: before.id },
       data: { ...data, revision: { increment: 1 }, scopes: { create: scopeRows(items) } },
-      select: { id: true, eventId: true },
     })
     const after = await writtenMeeting(tx, row)
     wrote([after])

@@ -1,3 +1,4 @@
+import { dateOrNull } from "@/lib/kernel/interval"
 import { type Presence, presenceIndex, type Said } from "./at-meeting"
 import { scopeOf } from "./scope"
 
@@ -21,13 +22,11 @@ export const plainPresence = (presence: Presence): PlainSaid[] =>
     saidAt: saidAt.getTime(),
   }))
 
-const dateOf = (time: number | null): Date | null => (time === null ? null : new Date(time))
-
 export const presenceOfPlain = (receipts: readonly PlainSaid[]): Presence =>
   presenceIndex(
     receipts.map(({ meetingId, from, to, saidAt, ...about }) => ({
       ...about,
-      scope: scopeOf({ meetingId, from: dateOf(from), to: dateOf(to) }),
+      scope: scopeOf({ meetingId, from: dateOrNull(from), to: dateOrNull(to) }),
       saidAt: new Date(saidAt),
       reason: "",
       substituteName: "",
