@@ -1,3 +1,5 @@
+import { isSame } from "./same"
+
 /** A map that keeps the `size` entries used last. */
 export class Recent<V> {
   readonly #entries = new Map<string, V>()
@@ -34,5 +36,25 @@ export function oncePer<K extends object, V>(make: (key: K) => V): (key: K) => V
     const value = make(key)
     made.set(key, value)
     return value
+  }
+}
+
+/** So many inputs are remembered for each anchor. */
+const INPUTS = 8
+
+/**
+ * Calls `make` again only for an input that differs from the last few with the same anchor: an object within the input, whose
+ * end also ends the memory. For work on a part of a list, which an edit elsewhere leaves as it is. Inputs and results must not be
+ * changed.
+ */
+export function whileSame<I, V>(anchorOf: (input: I) => object | undefined, make: (input: I) => V): (input: I) => V {
+  const made = new WeakMap<object, readonly { input: I; value: V }[]>()
+  return (input) => {
+    const anchor = anchorOf(input)
+    if (!anchor) return make(input)
+    const last = made.get(anchor) ?? []
+    const entry = last.find((known) => isSame(known.input, input)) ?? { input, value: make(input) }
+    made.set(anchor, [entry, ...last.filter((known) => known !== entry)].slice(0, INPUTS))
+    return entry.value
   }
 }

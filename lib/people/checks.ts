@@ -1,6 +1,7 @@
 import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
 import type { CheckSet } from "@/lib/findings/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { whileSame } from "@/lib/kernel/recent"
 import { lookAlikeNames } from "@/lib/names/rules/look-alike"
 import type { Participant } from "./schema"
 
@@ -25,6 +26,10 @@ const headsAmong = (people: readonly Participant[]) =>
   people.filter(({ duty, groupId }) => groupId !== null && HEAD.test(duty))
 const doublesIn = ({ plan, list }: Part) =>
   list.doubles.map((ids) => plan.participants.filter(({ id }) => ids.includes(id)))
+const lookAlikesAmong = whileSame(
+  (together: readonly Participant[]) => together[0],
+  (together) => lookAlikeNames(namesOf(together)),
+)
 const ofList = { area: "people", mendedAt: "list" } as const
 
 const ofPersons: DetailChecks<Part> = {
@@ -73,11 +78,7 @@ const ofPersons: DetailChecks<Part> = {
     source: "handbook 58",
     // Among thousands, many sound alike. They are taken for each other where they sit and are listed together.
     find: ({ plan }) =>
-      hitForAll(
-        sharing(plan.participants, ({ category, groupId }) => groupId ?? category).flatMap((together) =>
-          lookAlikeNames(namesOf(together)),
-        ),
-      ),
+      hitForAll(sharing(plan.participants, ({ category, groupId }) => groupId ?? category).flatMap(lookAlikesAmong)),
   },
   name_with_stray_sign: {
     ...ofList,

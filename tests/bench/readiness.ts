@@ -15,6 +15,7 @@ import type { ParticipantPatch } from "@/lib/people/schema"
 import { updateParticipant } from "@/lib/people/store/edit"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { applyMoves } from "@/lib/seating/store/move"
 import { readTaskLine } from "@/lib/tasks/rules/line"
 import { assignOwner } from "@/lib/tasks/store/plan"
 import { accepted } from "@/tests/store/publish/flow"
@@ -87,6 +88,17 @@ async function inStore(actor: UserActor) {
     afterEach((run) => updateParticipant(actor, { eventId, id: `deputy-${100 + run}`, patch: patchOf(run) }))
   const phoned = await patched((run) => ({ phone: String(13_900_000_000 + run) }))
   const renamed = await patched((run) => ({ name: inventedName(4000 + run) }))
+  const { id: planId } = await db().seatingPlan.findFirstOrThrow({ where: { eventId } })
+  const swapped = await afterEach(async (run) => {
+    const pair = await db().seatAssignment.findMany({ orderBy: { seatId: "asc" }, skip: 300 + 90 * run, take: 2 })
+    const moves = pair.map(({ participationId, seatId: from }, at) => ({
+      participationId,
+      from,
+      to: pair[1 - at]?.seatId ?? null,
+      reason: null,
+    }))
+    return applyMoves(actor, { eventId, planId, moves })
+  })
   const ground = {
     now: NOW,
     zone: event.zone,
@@ -108,7 +120,8 @@ async function inStore(actor: UserActor) {
     line("… after a task was edited", edited, 30),
     line("… after a meeting was moved", moved, 30, "the seated plenary and debates by turns"),
     line("… after somebody's phone was changed", phoned, 30),
-    line("… after somebody's name was changed", renamed, 30, "the seats of 3,000 are checked again"),
+    line("… after somebody's name was changed", renamed, 30),
+    line("… after two people swapped seats", swapped, 30),
     line("A task read from a line", parsed, 5),
   ]
   return { eventId, bytes, lines }

@@ -9,13 +9,12 @@ import { participantsOf } from "@/lib/people/queries/participants"
 import type { Participant } from "@/lib/people/schema"
 import { db } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/presence/queries/presence"
-import { absentOf, type Presence } from "@/lib/presence/rules/at-meeting"
-import { heldOf } from "@/lib/presence/rules/meeting-lists"
-import { plainPresence, presenceOfPlain } from "@/lib/presence/rules/plain"
+import { plainPresence } from "@/lib/presence/rules/plain"
 import { taskRecordsAgain } from "@/lib/tasks/queries/tasks"
 import type { EventSnapshot } from "../rules/registry"
 import type { Changed, Changes } from "./changes"
-import { type KeptParts, type SeatParts, seatPartsOf, wholeSnapshot } from "./snapshot"
+import { seatsAfter } from "./seats-after"
+import { type KeptParts, type WholeSnapshot, wholeSnapshot } from "./snapshot"
 
 /** The parts that are read anew after a change, besides the plan, the seats and the tasks. */
 const READ_AFTER: Readonly<Record<Changed, readonly (keyof EventSnapshot)[]>> = {
@@ -62,63 +61,13 @@ async function changedPlan({ event, plan }: EventSnapshot, changes: Changes): Pr
   return planAfter({ ...plan, participants, said }, { event, meetings }, db())
 }
 
-/** All that the seats of a meeting depend on, besides the list of people and what is stored of the seats. */
-function seatGround(meeting: MeetingPlan, presence: Presence) {
-  const { kind, roomId, cancelled, scopes } = meeting
-  const absent = absentOf(presence.keys(), presence, heldOf(meeting))
-  return [kind, roomId, cancelled, scopes, absent.map((away) => [away.participationId, away.substituteId])]
-}
-
-/** The meetings that are new, held elsewhere, or to which somebody else comes. */
-function toReseat(before: ConflictPlan, now: ConflictPlan): MeetingPlan[] {
-  const earlier = new Map(before.meetings.map((meeting) => [meeting.id, meeting]))
-  const presenceThen = presenceOfPlain(before.said ?? [])
-  const presenceNow = presenceOfPlain(now.said ?? [])
-  return now.meetings.filter((meeting) => {
-    const old = earlier.get(meeting.id)
-    if (old === meeting && before.said === now.said) return false
-    return !old || !isDeepStrictEqual(seatGround(old, presenceThen), seatGround(meeting, presenceNow))
-  })
-}
-
-/** The seats as the checks read them. Those of a meeting are kept, unless their ground has changed. */
-async function seatsAfter(before: EventSnapshot, plan: ConflictPlan, changes: Changes): Promise<SeatParts> {
-  if (changes.has("seats") || plan.participants !== before.plan.participants)
-    return seatPartsOf(before.event, plan, db())
-  // Diets are not part of the plan, but matter at a banquet.
-  const banquets = changes.has("people")
-    ? before.stages.flatMap(({ meetingId, banquet }) => (banquet ? meetingId : []))
-    : []
-  if (plan === before.plan && banquets.length === 0) return before
-  const changed = new Set([...toReseat(before.plan, plan).map(({ id }) => id), ...banquets])
-  const meetings = plan.meetings.filter(({ id }) => changed.has(id))
-  const read =
-    meetings.length > 0 ? await seatPartsOf(before.event, { ...plan, meetings }, db()) : { seating: [], stages: [] }
-  const merged = <T extends { meetingId: string }>(old: readonly T[], fresh: readonly T[]) => {
-    const kept = old.filter(({ meetingId }) => !changed.has(meetingId))
-    const byId = new Map([...kept, ...fresh].map((part) => [part.meetingId, part]))
-    return plan.meetings.flatMap((meeting) => {
-      const part = byId.get(meeting.id)
-      return part ? { part, meeting } : []
-    })
-  }
-  return {
-    seating: merged(before.seating, read.seating).map(({ part, meeting: { title, from } }) => ({
-      ...part,
-      title,
-      from,
-    })),
-    stages: merged(before.stages, read.stages).map(({ part }) => part),
-  }
-}
-
 const substitutesIn = ({ said = [] }: ConflictPlan): string[] => said.flatMap(({ substituteId }) => substituteId ?? [])
 
 /**
  * The snapshot after these changes, of which only what they touch is read. Null when everything has to be read: a substitute has
  * left the list. Callers check permissions.
  */
-export async function snapshotAfter(before: EventSnapshot, changes: Changes): Promise<EventSnapshot | null> {
+export async function snapshotAfter(before: WholeSnapshot, changes: Changes): Promise<WholeSnapshot | null> {
   const { event } = before
   const plan = changedPlan(before, changes)
   if (changes.has("presence") && !isDeepStrictEqual(substitutesIn(before.plan), substitutesIn(await plan))) return null

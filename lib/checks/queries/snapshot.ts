@@ -74,13 +74,18 @@ export async function draftSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) 
   return { ...schedule, seating: await seatingOf(event, situations, tx) }
 }
 
-export type SeatParts = Pick<EventSnapshot, "seating" | "stages">
+/** A snapshot with the seating that its `seating` and `stages` were worked out from, so that an edit need not read it again. */
+export type WholeSnapshot = EventSnapshot & { readonly situations: readonly SeatingSituation[] }
+export type SeatFacts = Pick<WholeSnapshot, "situations" | "seating" | "stages">
 
-/** The seats and stages of the meetings of a plan. */
-export async function seatPartsOf(event: EventHead, plan: ConflictPlan, tx: Tx): Promise<SeatParts> {
-  const situations = await situationsIn({ eventId: event.id, ...plan }, null, tx)
-  if (situations.length === 0) return { seating: [], stages: [] }
-  return allOf({ seating: seatingOf(event, situations, tx), stages: stageFactsOf(situations, tx) })
+/** The seats and stages of these meetings, as the checks read them. */
+export async function seatFactsOf(
+  event: EventHead,
+  situations: readonly SeatingSituation[],
+  tx: Tx,
+): Promise<SeatFacts> {
+  if (situations.length === 0) return { situations, seating: [], stages: [] }
+  return allOf({ situations, seating: seatingOf(event, situations, tx), stages: stageFactsOf(situations, tx) })
 }
 
 /** Parts of a snapshot that are known, or on their way. */
@@ -89,20 +94,23 @@ export type KeptParts = { -readonly [Part in keyof EventSnapshot]?: EventSnapsho
 /** What all checks read. The parts in `kept` are taken as they are, and so are the `seats`. */
 export function wholeSnapshot(
   event: EventHead,
-  { tx, read, kept = {}, seats: known }: { tx?: Tx; read?: KnownPlan; kept?: KeptParts; seats?: Promise<SeatParts> },
-): Promise<EventSnapshot> {
+  { tx, read, kept = {}, seats: known }: { tx?: Tx; read?: KnownPlan; kept?: KeptParts; seats?: Promise<SeatFacts> },
+): Promise<WholeSnapshot> {
   const client = tx ?? db()
   const eventId = event.id
   const now = clock.now()
   const plan = Promise.resolve(kept.plan ?? planOf(event, tx, read))
   const work = kept.work ?? taskRecords(eventId, client)
-  const seats = known ?? plan.then((whole) => seatPartsOf(event, whole, client))
+  const seats =
+    known ??
+    plan.then(async (whole) => seatFactsOf(event, await situationsIn({ eventId, ...whole }, null, client), client))
   return allOf({
     event,
     now: toMinutes(now),
     plan,
     work,
     tasks: work,
+    situations: seats.then(({ situations }) => situations),
     seating: seats.then(({ seating }) => seating),
     stages: seats.then(({ stages }) => stages),
     letters: kept.letters ?? plan.then(({ meetings }) => lettersOf(event, meetings, client)),

@@ -12,14 +12,14 @@ import { db, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
 import { CHECKS, type EventSnapshot } from "../rules/registry"
 import { type Changes, changedBetween, type EventState, stateOf } from "./changes"
-import { draftSnapshot, scheduleSnapshot, wholeSnapshot } from "./snapshot"
+import { draftSnapshot, scheduleSnapshot, type WholeSnapshot, wholeSnapshot } from "./snapshot"
 import { snapshotAfter } from "./snapshot-after"
 
 export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
 type Found = {
-  readonly snapshot: EventSnapshot
+  readonly snapshot: WholeSnapshot
   readonly findings: readonly Finding[]
   readonly chosen: Chosen
   readonly memory: FindMemory

@@ -16,7 +16,7 @@ import { movesBetween } from "../rules/moves"
 import { planInOtherHall } from "../rules/other-hall"
 import { seatHall } from "../rules/seat-hall"
 import { keptSeats } from "../rules/shared-hall"
-import { engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
+import { awayIdsOf, engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
 import type { SeatingNote, SeatingPlanDto, SeatingSeat, SeatingSettings, SeatMove, Unseated } from "../schema"
 import type { ConstraintVerdict } from "../schema/constraint"
 import type { Infeasible } from "../schema/infeasible"
@@ -48,7 +48,7 @@ export async function seatingPlanFor(actor: Actor, eventId: string, meetingId: s
   const [situation] = await seatingSituations(eventId, meetingId)
   if (!situation) return null
   const mayEdit = mayEditArea(actor, access.membership, "seating")
-  const away = new Set(situation.awayIds)
+  const away = new Set(awayIdsOf(situation))
   const seated = situation.plan?.seats.map((seat) => seat.participationId) ?? []
   return {
     event: access.event,

@@ -14,14 +14,15 @@ export function checkConstraints(
   constraints: readonly Constraint[],
   asked: Asked = askedOf(plan, constraints),
 ): SeatingFinding[] {
-  if (asked.constraints.length === 0) return []
+  const judged = asked.constraints.filter(({ kind }) => !Object.values(KIND_OF).includes(kind))
+  if (judged.length === 0) return []
   const placeOf = new Map(
     constraints.map((constraint, index) => [constraint.id, { number: index + 1, weight: constraint.weight }]),
   )
-  return judgeConstraints(plan, constraints, asked).flatMap((verdict): SeatingFinding[] => {
+  return judgeConstraints(plan, judged, { ...asked, constraints: judged }).flatMap((verdict): SeatingFinding[] => {
     const place = placeOf.get(verdict.constraintId)
     const { participationIds, seatIds, kind } = verdict
-    if (verdict.holds || !place || kind === "contiguous" || kind === "headsInFront") return []
+    if (verdict.holds || !place) return []
     return [
       {
         code: "constraint_broken",

@@ -1,9 +1,11 @@
+import { oncePer } from "@/lib/kernel/recent"
 import { longestRising } from "@/lib/kernel/rising"
 import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import type { HallGeometry, Seat } from "@/lib/venues/schema"
 import type { FillingOrder } from "../schema/orders"
 import type { PlanToCheck, SeatedPerson } from "./check"
 import { type GridSeat, sectionGrids } from "./grid"
+import { strokeRanks } from "./name-order"
 import { fillingSequence, middleOf } from "./orders/filling"
 import { inBands } from "./rotation/bands"
 import { cutOf } from "./rotation/cut"
@@ -11,32 +13,32 @@ import { turnOf } from "./rotation/turn"
 
 /** Every usable seat of the hall with its row and column, the rows, and whether a seat is empty. */
 export type WalkedPlaces = Walked & { isEmpty: (seatId: string) => boolean }
-type Walked = { placeOf: ReadonlyMap<string, GridSeat>; rowOf: ReadonlyMap<string, readonly GridSeat[]> }
+type Walked = { placeOf: ReadonlyMap<string, GridSeat>; rowOf: ReadonlyMap<GridSeat, readonly GridSeat[]> }
 
 /** Cached, because a plan is checked many times in the same hall. */
-const known = new WeakMap<HallGeometry, Walked>()
-
-function walkedHall(geometry: HallGeometry): Walked {
-  const found = known.get(geometry)
-  if (found) return found
+const walkedHall = oncePer((geometry: HallGeometry): Walked => {
+  const rows = sectionGrids(geometry, (seat) => !seat.blocked).flatMap((grid) => grid.rows)
   const placeOf = new Map<string, GridSeat>()
-  const rowOf = new Map<string, readonly GridSeat[]>()
-  for (const grid of sectionGrids(geometry, (seat) => !seat.blocked)) {
-    for (const row of grid.rows) {
-      if (row[0]) rowOf.set(rowKey(row[0].seat), row)
-      for (const place of row) placeOf.set(place.seat.id, place)
+  const rowOf = new Map<GridSeat, readonly GridSeat[]>()
+  for (const row of rows) {
+    for (const place of row) {
+      placeOf.set(place.seat.id, place)
+      rowOf.set(place, row)
     }
   }
-  const made = { placeOf, rowOf }
-  known.set(geometry, made)
-  return made
-}
-
-const rowKey = (seat: Seat): string => `${seat.area}/${seat.rowIndex}`
+  return { placeOf, rowOf }
+})
 
 export function walkedPlaces(plan: PlanToCheck): WalkedPlaces {
   const taken = new Set(plan.seats.map(({ seatId }) => seatId))
   return { ...walkedHall(plan.geometry), isEmpty: (seatId) => !taken.has(seatId) }
+}
+
+/** The people of a delegation who sit in its `block`. `excused`: the ids of those seated by a requirement of their own. */
+export type SeatedBlock = Pick<PlanToCheck, "settings" | "customs"> & {
+  readonly own: readonly SeatedPerson[]
+  readonly block: readonly GridSeat[]
+  readonly excused: readonly string[]
 }
 
 /**
@@ -47,24 +49,20 @@ export type ReadOrder = { wrong: SeatedPerson[]; shift: number; of: number }
 
 /**
  * Check 48: the fewest people of a delegation who would have to move so that the others are in the order of names.
- * Heads in front, people who need an exit, and those seated by a requirement of their own (`excused`) are not judged.
+ * Heads in front, people who need an exit, and the excused are not judged.
  * The order runs through the whole block, including empty seats between its people. A rotated list may begin anywhere;
  * `shift` says where.
  */
-export function readOrder(
-  { settings, customs }: Pick<PlanToCheck, "settings" | "customs">,
-  own: readonly SeatedPerson[],
-  heldSeats: readonly Seat[],
-  rank: ReadonlyMap<string, number>,
-  places: WalkedPlaces,
-  excused: ReadonlySet<string>,
-): ReadOrder {
+export function readOrder({ own, block, excused, settings, customs }: SeatedBlock): ReadOrder {
   const ordinary = own.filter(({ person }) => {
-    if (excused.has(person.id) || person.nearExit || person.wheelchair) return false
+    if (excused.includes(person.id) || person.nearExit || person.wheelchair) return false
     return !(settings.headsInFront && (isHead(person) || isDeputyHead(person)))
   })
   const bySeat = new Map(ordinary.map((seated) => [seated.seat.id, seated]))
-  const block = blockOf([...own.map(({ seat }) => seat), ...heldSeats], places)
+  const rank = strokeRanks(
+    ordinary.map(({ person }) => person),
+    customs,
+  )
   const turn = settings.rotateMembers ? turnOf(customs) : null
   let best: ReadOrder | null = null
   for (const walk of walks(block, settings.insideOrder)) {
@@ -78,18 +76,20 @@ export function readOrder(
   return best ?? { wrong: [], shift: 0, of: 0 }
 }
 
-function blockOf(seats: readonly Seat[], { placeOf, rowOf, isEmpty }: WalkedPlaces): GridSeat[] {
-  const own = new Set(seats.flatMap((seat) => placeOf.get(seat.id) ?? []))
-  const spans = new Map<string, { from: number; to: number }>()
-  for (const { seat, column } of own) {
-    const key = rowKey(seat)
-    const span = spans.get(key)
-    if (!span) spans.set(key, { from: column, to: column })
+/** The places of these seats, and the empty ones between them. */
+export function blockOf(seats: readonly Seat[], { placeOf, rowOf, isEmpty }: WalkedPlaces): GridSeat[] {
+  const own = new Set(seats.map((seat) => placeOf.get(seat.id)).filter((place) => place !== undefined))
+  const spans = new Map<readonly GridSeat[] | undefined, { from: number; to: number }>()
+  for (const place of own) {
+    const { column } = place
+    const row = rowOf.get(place)
+    const span = spans.get(row)
+    if (!span) spans.set(row, { from: column, to: column })
     else if (column < span.from) span.from = column
     else if (column > span.to) span.to = column
   }
   for (const [row, { from, to }] of spans) {
-    for (const place of rowOf.get(row) ?? []) {
+    for (const place of row ?? []) {
       if (place.column > from && place.column < to && isEmpty(place.seat.id)) own.add(place)
     }
   }

@@ -1,4 +1,5 @@
 import type { SeatingFinding } from "../schema"
+import { attendingOf } from "./attending"
 import type { PlanToCheck, SeatedPerson } from "./check"
 import { strokeRanks } from "./name-order"
 import { rostrumOrder } from "./rostrum"
@@ -11,10 +12,11 @@ import { stagePeople } from "./stage-people"
  * guessed.
  */
 export function checkStage(plan: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingFinding[] {
-  const attending = new Set(plan.attendIds)
-  const attends = plan.participants.filter((person) => attending.has(person.id))
+  const attending = attendingOf(plan.attendIds)
+  const attends = () => plan.participants.filter((person) => attending.has(person.id))
   // This check runs after every step, so names are sorted only if the order behind the first row needs it.
-  const stroke = plan.settings.behindOrder === "stroke" ? strokeRanks(attends, plan.customs) : new Map<string, number>()
+  const stroke =
+    plan.settings.behindOrder === "stroke" ? strokeRanks(attends(), plan.customs) : new Map<string, number>()
   const { front, behind } = stagePeople(plan, stroke)
   const precedence = new Map([...front, ...behind].map(({ person }, index) => [person.id, index]))
   const place = ({ person }: SeatedPerson): number => precedence.get(person.id) ?? -1

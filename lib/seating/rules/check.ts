@@ -1,10 +1,12 @@
 import { byGravity } from "@/lib/kernel/severity"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
 import type { Participant } from "@/lib/people/schema"
 import type { Seat } from "@/lib/venues/schema"
 import type { SeatHallInput, SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../schema"
 import type { PastSeat } from "../schema/history"
 import { checkAround } from "./around/check-around"
 import { tableRoom } from "./around/sides"
+import { attendingOf } from "./attending"
 import { asRequired, checkConstraints } from "./check-constraints"
 import { checkDelegations } from "./check-delegations"
 import { checkStage } from "./check-stage"
@@ -21,8 +23,6 @@ export type PlanToCheck = Omit<SeatHallInput, "locked"> & {
   reserves?: readonly SeatReserve[]
   /** The seats of these people at earlier sessions of the term; undefined = unknown. */
   history?: readonly PastSeat[]
-  /** The result of `deputyRanks` for these people, if it has been computed already. */
-  nameRank?: ReadonlyMap<string, number>
 }
 
 export type SeatedPerson = { person: Participant; seat: Seat }
@@ -33,14 +33,14 @@ export type SeatedPerson = { person: Participant; seat: Seat }
  */
 export function checkSeating(plan: PlanToCheck): SeatingFinding[] {
   const hall = hallIndex(plan.geometry)
-  const personOf = new Map(plan.participants.map((person) => [person.id, person]))
-  const attending = new Set(plan.attendIds)
+  const personOf = (id: string) => listedAs(plan.participants, id)
+  const attending = attendingOf(plan.attendIds)
   const findings: SeatingFinding[] = []
   const sitting: SeatedPerson[] = []
   const seated = new Set<string>()
   for (const { seatId, participationId } of plan.seats) {
     const seat = hall.seats[hall.at.get(seatId) ?? -1]
-    const person = personOf.get(participationId)
+    const person = personOf(participationId)
     seated.add(participationId)
     const name = person?.name ?? ""
     if (!seat || seat.blocked) {
@@ -62,9 +62,9 @@ export function checkSeating(plan: PlanToCheck): SeatingFinding[] {
       })
     } else if (seat) sitting.push({ person, seat })
   }
-  const without = plan.attendIds.filter((id) => personOf.has(id) && !seated.has(id))
+  const without = plan.attendIds.filter((id) => !seated.has(id) && personOf(id))
   if (without.length > 0) {
-    const names = without.slice(0, 5).map((id) => personOf.get(id)?.name ?? "")
+    const names = without.slice(0, 5).map((id) => personOf(id)?.name ?? "")
     findings.push({
       code: "without_seat",
       severity: "warning",

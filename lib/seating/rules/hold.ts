@@ -10,6 +10,7 @@ export function openHolds<Kept extends { seatId: string }>(
   kept: readonly Kept[],
   taken: readonly Pick<SeatTaken, "seatId">[],
 ): Kept[] {
+  if (kept.length === 0) return []
   const seated = new Set(taken.map(({ seatId }) => seatId))
   return kept.filter(({ seatId }) => !seated.has(seatId))
 }

@@ -1,3 +1,4 @@
+import { listedAs } from "@/lib/meetings/rules/roster-index"
 import type { Participant } from "@/lib/people/schema"
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { PlanToCheck } from "./check"
@@ -11,8 +12,7 @@ export function besideHoles(
   { seats, holds, reserves = [] }: Pick<PlanToCheck, "seats" | "holds" | "reserves">,
   participants: readonly Participant[],
 ): Participant[] {
-  const personOf = new Map(participants.map((person) => [person.id, person]))
-  const sitting = new Map(seats.map(({ seatId, participationId }) => [seatId, personOf.get(participationId)]))
+  const sitting = new Map(seats.map(({ seatId, participationId }) => [seatId, listedAs(participants, participationId)]))
   const kept = new Set([...holds, ...reserves].map(({ seatId }) => seatId))
   const found: Participant[] = []
   let last: Participant | undefined

@@ -41,7 +41,7 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
   const lockedSeats = new Set(lockedSeat.values())
   const rules = seatRulesOf(constraints, hallIndex(geometry), company)
 
-  const people = keptOffStage(stagePeople(input, rank, company.personOf), rules, geometry)
+  const people = keptOffStage(stagePeople(input, rank), rules, geometry)
   const isFree = (seat: Seat): boolean => !seat.blocked && !lockedSeats.has(seat.id)
   const tables = tableRoom(geometry, isFree)
   const banquet = isRoundHall(geometry)

@@ -105,6 +105,7 @@ export function awayAfter(
 
 /** Of the people marked as away, those who have a seat in the other hall and none here. */
 export function awayNow(awayIds: readonly string[], from: HallFrom | null, seats: readonly SeatingSeat[]): string[] {
+  if (awayIds.length === 0) return []
   const there = new Set(from?.seats.map((seat) => seat.participationId))
   const seated = new Set(seats.map((seat) => seat.participationId))
   return awayIds.filter((id) => there.has(id) && !seated.has(id))

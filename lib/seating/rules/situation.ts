@@ -48,8 +48,6 @@ export type SeatingSituation = {
   participants: readonly Participant[]
   /** Who comes and needs a seat: without people on leave, with substitutes. */
   attendIds: string[]
-  /** People on leave, or represented, who would need one. */
-  awayIds: string[]
   presence: Presence
   /** The hall of the plan, or of the meeting's room while there is no plan; null when the room has none. */
   hall: { id: string; name: string; description: HallDescription; geometry: HallGeometry } | null
@@ -107,6 +105,20 @@ type Stored = {
   readonly taken: SeatsByPlan
 }
 
+/** The part of a situation that follows from the list of people and their answers. */
+export const peopleAt = (meeting: MeetingPlan, participants: readonly Participant[], presence: Presence) => ({
+  meeting,
+  participants,
+  attendIds: comingTo(meeting, participants, presence, SEATED_ROLES),
+  presence,
+})
+
+/** People on leave, or represented, who would need a seat. */
+export function awayIdsOf({ meeting, participants, attendIds }: SeatingSituation): string[] {
+  const coming = new Set(attendIds)
+  return [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter((id) => !coming.has(id))
+}
+
 /** The seating of these meetings, from what is stored. Those with neither a hall nor a plan are left out, unless `evenWithoutHall`. */
 export function situationsOf(
   meetings: readonly MeetingPlan[],
@@ -124,7 +136,6 @@ export function situationsOf(
     drawn.set(hall.id, made)
     return made
   }
-  const roster = indexRoster(participants)
   return meetings.flatMap((meeting) => {
     const row = planOf.get(meeting.id)
     const roomHall = meeting.roomId ? hallOfRoom.get(meeting.roomId) : undefined
@@ -132,14 +143,8 @@ export function situationsOf(
     if (!hall && !evenWithoutHall) return []
     const drawing = hall ? drawnOnce(hall) : null
     const plan = row && drawing ? storedPlan(row, drawing.geometry, taken) : null
-    const attendIds = comingTo(meeting, roster, presence, SEATED_ROLES)
-    const coming = new Set(attendIds)
     return {
-      meeting,
-      participants,
-      attendIds,
-      awayIds: [...resolveScope(meeting.scopes, roster, SEATED_ROLES)].filter((id) => !coming.has(id)),
-      presence,
+      ...peopleAt(meeting, participants, presence),
       hall:
         hall && drawing
           ? {

@@ -1,6 +1,7 @@
 import { kindRules } from "@/lib/meetings/schema/kinds"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatHallInput, SeatingNote } from "../schema"
+import { attendingOf } from "./attending"
 
 type StageRole = "standing" | "executive" | "presidium" | "chair"
 export type StagePerson = { person: Participant; as: StageRole }
@@ -15,17 +16,13 @@ type Ask = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "ch
  * The people on the stage of a meeting (handbook §1.3). 全体会议: the standing chairpersons and this plenary's
  * executive chairpersons in front, the rest of the presidium behind. 主席团会议: the whole presidium by rank. 预备会议:
  * nobody, because the presidium has not been elected and its members sit with their delegations. Other kinds: the
- * chairs. Precedence is the stored rank, never guessed from titles; without a rank, list order. `attending`: the ids of
- * the participants, if known already.
+ * chairs. Precedence is the stored rank, never guessed from titles; without a rank, list order.
  */
-export function stagePeople(
-  ask: Ask,
-  strokeRank: ReadonlyMap<string, number>,
-  attending: { has: (id: string) => boolean } = new Set(ask.attendIds),
-): StagePeople {
+export function stagePeople(ask: Ask, strokeRank: ReadonlyMap<string, number>): StagePeople {
   const mode = ask.settings.rostrum === "byKind" ? kindRules(ask.kind).rostrum : ask.settings.rostrum
   if (mode === "empty") return { front: [], behind: [], notes: [{ code: "rostrum_not_elected" }] }
   const chairs = new Set(ask.chairIds)
+  const attending = attendingOf(ask.attendIds)
   const present = (belongs: (person: Participant) => boolean): Participant[] =>
     ask.participants.filter((person) => belongs(person) && attending.has(person.id)).sort(byRank)
   if (mode === "chairs") {

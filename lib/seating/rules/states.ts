@@ -1,11 +1,9 @@
 import type { EventSettings } from "@/lib/events/schema"
-import { oncePer } from "@/lib/kernel/recent"
 import { kindRules } from "@/lib/meetings/schema/kinds"
 import type { SeatingFinding } from "../schema"
 import type { PastSeat } from "../schema/history"
 import { releaseFormat } from "../schema/release-format"
 import { checkSeating } from "./check"
-import { deputyRanks } from "./check-delegations"
 import { type RostrumAlarm, rostrumAlarmOf } from "./release/difference"
 import { namedSeats } from "./release/freeze"
 import { engineInput, type SeatingSituation } from "./situation"
@@ -31,7 +29,6 @@ export function statesOf(
   customs: EventSettings,
   history: readonly PastSeat[],
 ): SeatingState[] {
-  const ranksOf = oncePer((participants: SeatingSituation["participants"]) => deputyRanks({ participants, customs }))
   return situations.flatMap((situation) => {
     const { meeting, hall, plan, attendIds } = situation
     if (!hall || (!plan && !kindRules(meeting.kind).seated)) return []
@@ -58,7 +55,6 @@ export function statesOf(
             holds: plan.holds,
             reserves: plan.reserves,
             history,
-            nameRank: ranksOf(situation.participants),
           }),
         ],
       },

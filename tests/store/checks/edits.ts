@@ -24,6 +24,7 @@ import { draftSheetAsk } from "@/lib/run-sheet/schema"
 import { draftRunSheet } from "@/lib/run-sheet/store/edit"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
+import { shareHall } from "@/lib/seating/store/share"
 import { createTaskAsk } from "@/lib/tasks/schema"
 import { assignOwner, createTask, deleteTask, handOverTasks } from "@/lib/tasks/store/plan"
 import { acceptTask } from "@/lib/tasks/store/work"
@@ -31,7 +32,8 @@ import { wordingAsk } from "@/lib/wordings/schema"
 import { saveWording } from "@/lib/wordings/store"
 import { pickerOf } from "@/tests/support/random"
 import { EVE, sessionOnDuty } from "../day/session"
-import { at } from "../publish/session"
+import { accepted } from "../publish/flow"
+import { at, type SmallSession } from "../publish/session"
 
 /** A dinner at which these people share the second table. */
 async function addBanquet(eventId: string, guests: readonly string[]): Promise<void> {
@@ -56,13 +58,27 @@ async function addBanquet(eventId: string, guests: readonly string[]): Promise<v
   await db().seatingPlan.create({ data: { eventId, meetingId, hallId: hall.id, assignments: { create } } })
 }
 
-/** The session on duty with a banquet, and with a guest who may send a substitute. */
+/** A second plenary, whose hall seats follow those of the opening. */
+async function addFollower({ eventId, organiser, opening, planId }: SmallSession): Promise<string> {
+  const { roomId, kind } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
+  const time = { startsAt: at("2027-01-14", "22:30"), endsAt: at("2027-01-14", "23:00") }
+  const scopes = { create: [{ role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY" }] }
+  const { id: meetingId } = await db().meeting.create({
+    data: { eventId, title: "闭幕会", kind, roomId, position: 3, scopes, ...time },
+  })
+  const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
+  const { id } = await db().seatingPlan.create({ data: { eventId, meetingId, hallId } })
+  accepted(await shareHall(organiser, { eventId, planId: id, fromPlanId: planId }))
+  return id
+}
+
+/** The session on duty with a banquet, a shared hall, and a guest who may send a substitute. */
 export async function sessionToEdit() {
   const session = await sessionOnDuty()
   await addBanquet(session.eventId, Object.values(session.people))
   const { id: personId } = await db().person.create({ data: { name: "钱七" } })
   const guest = await db().participation.create({ data: { eventId: session.eventId, personId, category: "OBSERVER" } })
-  return { ...session, guestId: guest.id }
+  return { ...session, guestId: guest.id, followerId: await addFollower(session) }
 }
 
 type Session = Awaited<ReturnType<typeof sessionToEdit>>
@@ -172,7 +188,7 @@ function ofMeetings(session: Session, random: Random): Edits {
 }
 
 function ofPeople(session: Session, random: Random): Edits {
-  const { eventId, organiser, planId, opening, byLink, staff } = session
+  const { eventId, organiser, opening, byLink, staff } = session
   const pick = pickerOf(random)
   const listed = Object.values(session.people)
   const patch = (values: ParticipantPatch) => updateParticipant(organiser, { eventId, id: pick(listed), patch: values })
@@ -182,10 +198,11 @@ function ofPeople(session: Session, random: Random): Edits {
       const ask = { about: { ...WHOLE_EVENT, noticeId: null }, fields: answerFields.parse(fields), seenVersion: null }
       return sayPresence(tx, organiser, person, ask, EVE)
     })
-  const seat = async () => pick(await db().seatAssignment.findMany({ where: { planId }, orderBy: { seatId: "asc" } }))
   return {
     rename: () => patch({ name: pick(["丁一", "张山", "魏巍"]) + random(3) }),
     rank: () => patch({ rank: 1 + random(3) }),
+    regroup: async () => patch({ groupId: pick(await db().group.findMany(rowsOf(session))).id }),
+    promote: () => patch({ presidiumDuty: pick(["", "成员"]), duty: pick(["", "团长"]) }),
     renumber: () => patch({ listNumber: random(9) }),
     reach: () => patch({ phone: pick(["", "13900000001"]), email: "" }),
     diet: () =>
@@ -206,18 +223,24 @@ function ofPeople(session: Session, random: Random): Edits {
       for (const { id } of open) await decidePresence(session.second, id, { decision: "APPROVED", note: "" }, EVE)
       return { ok: open.length > 0 }
     },
-    async seat() {
-      const { participationId, seatId: from } = await seat()
-      const moves = [{ participationId, from, to: `0/${random(2)}/${random(6)}`, reason: null }]
-      return applyMoves(organiser, { eventId, planId, moves })
+  }
+}
+
+function ofSeats({ eventId, organiser, planId, followerId }: Session, random: Random): Edits {
+  const pick = pickerOf(random)
+  const seatIn = async (id: string) =>
+    pick(await db().seatAssignment.findMany({ where: { planId: id }, orderBy: { seatId: "asc" } }))
+  const move = async (id: string, to: string) => {
+    const { participationId, seatId: from } = await seatIn(id)
+    return applyMoves(organiser, { eventId, planId: id, moves: [{ participationId, from, to, reason: null }] })
+  }
+  return {
+    seat: () => move(planId, `0/${random(2)}/${random(6)}`),
+    seatOnOtherStage: () => move(followerId, `stage/0/${random(5)}`),
+    async lock() {
+      const participationIds = [(await seatIn(planId)).participationId]
+      return setLocked(organiser, { eventId, planId, participationIds, locked: random(3) === 0 })
     },
-    lock: async () =>
-      setLocked(organiser, {
-        eventId,
-        planId,
-        participationIds: [(await seat()).participationId],
-        locked: random(2) > 0,
-      }),
   }
 }
 
@@ -226,4 +249,5 @@ export const editsOf = (session: Session, random: Random): Edits => ({
   ...ofWork(session, random),
   ...ofMeetings(session, random),
   ...ofPeople(session, random),
+  ...ofSeats(session, random),
 })

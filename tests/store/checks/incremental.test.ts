@@ -17,9 +17,9 @@ beforeEach(() => {
   return () => stopped.mockRestore()
 })
 
-/** Without the revision of the draft, which no check reads. */
+/** Without what no check reads: the revision of the draft, and the seating that is only kept for the next edit. */
 const compared = ({ snapshot, findings }: FindingStream) => ({
-  snapshot: { ...snapshot, event: { ...snapshot.event, draftRevision: 0 } },
+  snapshot: { ...snapshot, event: { ...snapshot.event, draftRevision: 0 }, situations: null },
   findings: JSON.stringify(findings),
 })
 
@@ -44,6 +44,7 @@ test("after any edits, what is read again is what a full run reads and finds", {
     before = again
   }
   expect([...done].sort()).toEqual(Object.keys(edits).sort())
+  expect(await db().auditEntry.count({ where: { action: "seating.follow" } })).toBeGreaterThan(1)
   expect(partial).toBeGreaterThan(160)
 })
 

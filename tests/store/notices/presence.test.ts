@@ -13,6 +13,7 @@ import { askedIn, ownRequests } from "@/lib/presence/queries/asked"
 import { type AnswerFields, answerFields, leaveFields } from "@/lib/presence/schema"
 import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
 import { seatingSituations } from "@/lib/seating/queries/situation"
+import { awayIdsOf } from "@/lib/seating/rules/situation"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publish/flow"
@@ -47,7 +48,7 @@ const revision = async () => (await db().event.findUniqueOrThrow({ where: { id: 
 async function atOpening() {
   const [situation] = await seatingSituations(session.eventId, session.opening)
   if (!situation) throw new Error("no opening")
-  return { comes: new Set(situation.attendIds), away: situation.awayIds }
+  return { comes: new Set(situation.attendIds), away: awayIdsOf(situation) }
 }
 
 async function delegate(name: string): Promise<LinkedDelegate> {

@@ -1,4 +1,5 @@
 import type { SeatingFinding } from "../../schema"
+import { attendingOf } from "../attending"
 import type { PlanToCheck, SeatedPerson } from "../check"
 import { strokeRanks } from "../name-order"
 import { rostrumFinding } from "../rostrum-finding"
@@ -11,7 +12,7 @@ import type { TableRoom } from "./sides"
  * the middle. A head side with somebody without a precedence (a guest placed by hand) is not checked.
  */
 export function checkAround(plan: PlanToCheck, room: TableRoom, sitting: readonly SeatedPerson[]): SeatingFinding[] {
-  const attending = new Set(plan.attendIds)
+  const attending = attendingOf(plan.attendIds)
   const present = plan.participants.filter((person) => attending.has(person.id))
   const { front, behind } = stagePeople(plan, strokeRanks(present, plan.customs))
   const atHead = front.length > 0 ? front : behind.filter(({ as }) => as === "standing")

@@ -1,9 +1,8 @@
 import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Participant } from "@/lib/people/schema"
 import type { SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../../schema"
-import { checkSeating, type PlanToCheck } from "../check"
+import { checkSeating } from "../check"
 import { asRequired, checkConstraints } from "../check-constraints"
-import { deputyRanks } from "../check-delegations"
 import { type Asked, askedOf } from "../constraints/asked"
 import type { ChangeInput, SortedOut } from "./sort-out"
 
@@ -52,10 +51,8 @@ export function judgeOf(plan: SortedOut, concerned: ReadonlySet<string>, asked: 
     participants: whole.participants === input.participants ? participants : peopleOf(whole),
     attendIds: whole.attendIds.filter((id) => looked.has(id)),
   })
-  // New ranks do not affect the order of names.
-  const nameRank = deputyRanks({ participants, customs: input.customs })
-  const after = { ...partOf(input), nameRank }
-  const before = findings(plan.before, { ...partOf(plan.before), nameRank }, plan.before, asked)
+  const after = partOf(input)
+  const before = findings(plan.before, partOf(plan.before), plan.before, asked)
   const known = new Map(before.map((finding) => [keyOf(finding), weight(finding)]))
   const askedNow = askedOf(input, input.constraints ?? [])
   return (seats, holds, reserves) => {
@@ -72,13 +69,12 @@ export function judgeOf(plan: SortedOut, concerned: ReadonlySet<string>, asked: 
   }
 }
 
-type Part = ChangeInput & Pick<PlanToCheck, "nameRank">
 type Seats = Pick<ChangeInput, "seats" | "holds" | "reserves">
 
 /** The checks for a part of the plan. Requirements are judged on the whole plan. */
 function findings(
   whole: ChangeInput,
-  part: Part,
+  part: ChangeInput,
   { seats, holds, reserves = [] }: Seats,
   asked: Asked,
 ): SeatingFinding[] {

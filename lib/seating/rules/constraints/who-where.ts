@@ -4,6 +4,7 @@ import type { Participant } from "@/lib/people/schema"
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { SeatHallInput } from "../../schema"
 import type { Where, Who } from "../../schema/constraint"
+import { attendingOf } from "../attending"
 import { stagePeople } from "../stage-people"
 
 /** The participants of a meeting, their properties, and who belongs on the stage. */
@@ -22,9 +23,9 @@ export type CompanyAsk = Pick<
 
 /** All participants, sorted by id, so that the order of the input does not matter. */
 export function companyOf(ask: CompanyAsk): Company {
-  const attending = new Set(ask.attendIds)
+  const attending = attendingOf(ask.attendIds)
   const people = byId(ask.participants).filter(({ id }) => attending.has(id))
-  const { front, behind } = stagePeople(ask, new Map(), attending)
+  const { front, behind } = stagePeople(ask, new Map())
   return {
     people,
     personOf: new Map(people.map((person) => [person.id, person])),
