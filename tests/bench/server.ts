@@ -76,17 +76,17 @@ export async function bench(): Promise<BenchLine[]> {
       },
       {
         name: "Server memory after the whole path, at rest",
-        value: rested,
+        value: rested.all,
         unit: "MB",
         limit: 450,
         note: `${mb(end)} at once, most ${mb(most)}; after start ${mb(fresh)}, after ${ROUNDS * REQUESTS + WARM_UP} readers ${mb(read)}; launcher ${mb(launcher)}; ${done}`,
       },
       {
         name: `Server memory: growth over ${PATHS} rounds of it`,
-        value: (later / rested - 1) * 100,
+        value: (later.own / rested.own - 1) * 100,
         unit: "%",
         limit: 5,
-        note: `${mb(rested)} to ${mb(later)}`,
+        note: `${mb(rested.own)} to ${mb(later.own)}, without pages of files`,
       },
     ]
   } finally {

@@ -5,8 +5,9 @@ import { postAction } from "../support/post-action"
 import type { Bounds } from "./main"
 import { type Served, served } from "./served"
 
-/** Rounds before the first reading: until then the server loads and compiles its code. */
-const WARM_UP = 40
+/** Rounds until the server has loaded its code, and until V8 has compiled what is often used. Growth counts from the second. */
+const LOADED = 40
+const COMPILED = 400
 /** Between two rounds (milliseconds). */
 const PAUSE = 4000
 const PAGES = ["", "/people", "/schedule", "/seating", "/publish", "/notices", "/tasks", "/print"]
@@ -42,17 +43,21 @@ async function round({ ready, product }: Served, personId: string, n: number): P
 /** Mixed use for `seconds` (3600 for the full drill): memory at rest before and after. */
 export function drill({ seconds }: Bounds): Promise<BenchLine[]> {
   // This client keeps its first cookie.
-  process.env.HUIWU_IDLE_MINUTES = String(30 + Math.ceil(seconds / 60))
+  process.env.HUIWU_IDLE_MINUTES = String(60 + Math.ceil(seconds / 60))
   return served(async (office) => {
     const [person] = await office.ask(`SELECT id FROM "Participation" ORDER BY id LIMIT 1`)
     const answers: boolean[][] = []
     const next = async () => answers.push(await round(office, String(person?.id), answers.length))
-    while (answers.length < WARM_UP) await next()
-    const before = await residentAtRest(office.product.pid)
+    const restAfter = async (rounds: number) => {
+      while (answers.length < rounds) await next()
+      return (await residentAtRest(office.product.pid)).own
+    }
+    const loaded = await restAfter(LOADED)
+    const before = await restAfter(COMPILED)
     for (const end = Date.now() + seconds * 1000; Date.now() < end; await pause(PAUSE)) await next()
-    const after = await residentAtRest(office.product.pid)
+    const { own: after } = await residentAtRest(office.product.pid)
     const all = answers.flat()
-    const note = `${before.toFixed(0)} MB to ${after.toFixed(0)} MB`
+    const note = `${before.toFixed(0)} MB after ${COMPILED} rounds to ${after.toFixed(0)} MB; ${loaded.toFixed(0)} MB after ${LOADED}`
     return [
       {
         name: `Mixed use for ${seconds} s: growth of memory at rest`,

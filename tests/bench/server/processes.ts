@@ -21,8 +21,8 @@ export function webServer(launcher: number): number[] {
   return next ? [next.pid, ...below(next.pid)] : []
 }
 
-/** Resident memory of these processes in MB (10^6 bytes): now, or at its highest. */
-export function residentMb(pids: readonly number[], figure: "VmRSS" | "VmHWM"): number {
+/** Resident memory of these processes in MB (10^6 bytes): now, at its highest, or now without the pages of files. */
+export function residentMb(pids: readonly number[], figure: "VmRSS" | "VmHWM" | "RssAnon"): number {
   const kib = pids.map((pid) => {
     const found = new RegExp(`${figure}:\\s+(\\d+) kB`).exec(readFileSync(`/proc/${pid}/status`, "utf8"))
     return Number(found?.[1] ?? 0)
@@ -40,8 +40,12 @@ export function mainThreadMs(pid: number): number {
 /** Until a server that nobody asks has given back what it can (milliseconds). */
 const REST = 30_000
 
-/** What the web server of a launcher keeps once nobody asks any more (MB). */
-export async function residentAtRest(launcher: number): Promise<number> {
+/**
+ * What the web server of a launcher keeps once nobody asks any more (MB). Growth is judged by `own`, which leaves out the pages of
+ * files: the kernel drops those when it likes, and that would hide a leak.
+ */
+export async function residentAtRest(launcher: number): Promise<{ all: number; own: number }> {
   await new Promise((resolve) => setTimeout(resolve, REST))
-  return residentMb(webServer(launcher), "VmRSS")
+  const server = webServer(launcher)
+  return { all: residentMb(server, "VmRSS"), own: residentMb(server, "RssAnon") }
 }
