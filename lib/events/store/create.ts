@@ -51,15 +51,7 @@ export async function copyEvent(
     // Spellings belong to the people of the old event, who are not copied.
     const event = await insertEvent(tx, actor, details, { ...source.event.settings, sortAs: {} }, source.event.title)
     const groups = await tx.group.findMany({ where: { eventId: ask.eventId }, orderBy: { position: "asc" } })
-    await tx.group.createMany({
-      data: groups.map(({ kind, name, shortName, position }) => ({
-        eventId: event.id,
-        kind,
-        name,
-        shortName,
-        position,
-      })),
-    })
+    await tx.group.createMany({ data: groups.map(({ id: _, ...group }) => ({ ...group, eventId: event.id })) })
     return accept({ eventId: event.id })
   })
 }

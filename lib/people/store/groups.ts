@@ -11,7 +11,10 @@ export type GroupRefusal =
   | { readonly code: "no_such_group" }
   | { readonly code: "group_name_taken"; readonly name: string }
 
-const cleaned = ({ kind, name, shortName }: GroupInput) => ({
+/** What can be entered of a group. The audit log keeps all of it. */
+const ENTERED = { kind: true, name: true, shortName: true } as const satisfies Record<keyof GroupInput, true>
+
+const cleaned = ({ kind, name, shortName }: GroupInput): Required<GroupInput> => ({
   kind,
   name: groupKey(name),
   shortName: shortName === "" ? shortNameOf(name, kind) : shortName,
@@ -46,10 +49,7 @@ export const updateGroup = (actor: Actor, ask: GroupInput & { eventId: string; i
     const { eventId, id } = ask
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
-    const before = await tx.group.findFirst({
-      where: { id, eventId },
-      select: { kind: true, name: true, shortName: true },
-    })
+    const before = await tx.group.findFirst({ where: { id, eventId }, select: ENTERED })
     if (!before) return refuse({ code: "no_such_group" })
     const after = cleaned({ ...ask, kind: before.kind })
     if (await sameNamed(tx, eventId, after, id)) return refuse({ code: "group_name_taken", name: after.name })
@@ -98,10 +98,7 @@ export const deleteGroup = (actor: Actor, ask: { eventId: string; id: string }) 
     const { eventId, id } = ask
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
-    const group = await tx.group.findFirst({
-      where: { id, eventId },
-      select: { kind: true, name: true, shortName: true },
-    })
+    const group = await tx.group.findFirst({ where: { id, eventId }, select: ENTERED })
     if (!group) return refuse({ code: "no_such_group" })
     const people = await tx.participation.count({ where: { eventId, groupId: id } })
     await tx.group.delete({ where: { id } })
