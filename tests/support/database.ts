@@ -1,8 +1,11 @@
-import { afterAll, afterEach, beforeAll, beforeEach } from "vitest"
+import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest"
 import { closeDb } from "@/lib/platform/db"
+import { fieldsWithoutWords } from "./audit-words"
 import { makeDatabase } from "./clone"
 import type { TestDatabase } from "./clone-database"
 import { ask } from "./whole-state"
+
+const AUDITED = 'SELECT DISTINCT before, after FROM "AuditEntry"'
 
 let made: TestDatabase | undefined
 
@@ -15,6 +18,7 @@ export const asOwner = (sql: string): Promise<Record<string, unknown>[]> => {
 /**
  * A migrated, empty database for this test file: call it at the top of the file (it registers beforeAll and afterAll).
  * Sets DATABASE_URL, with the rights the program has when it serves, so that queries and stores use it; drops it afterwards.
+ * Fails when the tests have written an audit field that the log's page would not show.
  */
 export function freshDatabase({ forEachTest = false } = {}): void {
   const before: (work: () => Promise<void>) => void = forEachTest ? beforeEach : beforeAll
@@ -26,6 +30,8 @@ export function freshDatabase({ forEachTest = false } = {}): void {
   after(async () => {
     await closeDb()
     delete process.env.DATABASE_URL
-    await made?.drop()
+    const entries = await asOwner(AUDITED).finally(() => made?.drop())
+    const hidden = new Set(entries.flatMap(({ before, after }) => fieldsWithoutWords(before, after)))
+    expect([...hidden], "audit fields without a word").toEqual([])
   })
 }

@@ -10,6 +10,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   answer: ["notices.answers"],
   area: ["tasks.areas"],
   areas: ["events.area"],
+  body: ["attendance.body"],
   category: ["people.category"],
   cause: ["attendance.cause"],
   channels: ["channels.kinds"],
@@ -20,6 +21,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   format: ["documents.format"],
   gate: ["readiness.gates"],
   kind: ["documents.kind", "tasks.kinds", "people.kind", "meetings.kinds"],
+  ladder: ["channels.steps"],
   method: ["lateChange.methods"],
   openDays: ["venues.booking.openDaysOf"],
   priority: ["tasks.priorities"],
@@ -29,16 +31,37 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   strokeRule: ["events.customs.strokeRule"],
   strokeTie: ["events.customs.strokeTie"],
   twoPersonRule: ["events.customs.twoPersonRule"],
+  what: ["documents.change.what"],
   zone: ["events.zone"],
 }
 
-/** Fields whose own names are codes or days ("severities.room_taken"), with the words of the name and of the value. */
-const KEYED: Readonly<Record<string, { name: string; value: string }>> = {
-  severities: { name: "findings.titles", value: "rules.severity" },
-  kindNames: { name: "meetings.kinds", value: "" },
-  settings: { name: "seating.fields", value: "seating.fields" },
-  localQuorum: { name: "attendance.body", value: "attendance.share" },
-  ownDays: { name: "", value: "audit.ownDays" },
+/** Fields that are called as on the page where they are set. */
+const NAMED_AT: Readonly<Record<string, string>> = {
+  alarmMinutes: "channels",
+  checkAfterwards: "events.customs",
+  headsFirst: "channels",
+  invitations: "channels",
+  ladder: "channels",
+  leaveNeedsSecondPerson: "events.customs",
+}
+const NAMES = ["audit.fields", "people.fields", "readiness.limits", "attendance.figure"]
+
+/**
+ * Groups of fields ("severities.room_taken"), with the places of the words of their names and values. A name without a place
+ * is shown as it is: a day, a character.
+ */
+const KEYED: Readonly<Record<string, { names: readonly string[]; values: readonly string[] }>> = {
+  severities: { names: ["findings.titles"], values: ["rules.severity"] },
+  kindNames: { names: ["meetings.kinds"], values: [] },
+  settings: {
+    names: ["seating.fields", "orders.fields", "audit.fields"],
+    values: ["seating.fields", "orders.fields", "orders.filling", "people.category"],
+  },
+  tables: { names: ["audit.fields", "tables.settings"], values: ["tables.settings"] },
+  localQuorum: { names: ["attendance.body"], values: ["attendance.share"] },
+  ownDays: { names: [], values: ["audit.ownDays"] },
+  shortTexts: { names: [], values: [] },
+  strokeOverrides: { names: [], values: [] },
 }
 
 /** Stored as minutes after midnight. */
@@ -55,30 +78,39 @@ function textAt(words: Words, path: readonly string[]): string | null {
   return typeof found?.label === "string" ? found.label : null
 }
 
+/** The own name of a field, and the group that it stands in. */
+function partsOf(name: string) {
+  const path = name.split(".")
+  const group = path.slice(0, -1).findLast((part) => Object.hasOwn(KEYED, part))
+  return { last: path.at(-1) ?? "", keyed: KEYED[group ?? ""] }
+}
+
 /** Writes entries of the audit log for readers of a language: words instead of the codes and keys that are stored. */
 export function auditWords(locale: Locale) {
   const words = messagesOf(locale)
   const t = wordsFor(locale, "audit")
   const at = (place: string, key: string): string | null => textAt(words, [...place.split("."), key])
 
+  const firstAt = (places: readonly string[], key: string): string | null =>
+    places.map((place) => at(place, key)).find((text) => text !== null) ?? null
+
   function field(name: string): string | null {
     // The whole entry is one list.
     if (name === "") return t("column.change")
-    const path = name.split(".")
-    const [group = "", last = ""] = [path[0], path.at(-1)]
-    const keyed = path.length > 1 ? KEYED[group] : undefined
-    if (keyed) return keyed.name === "" ? last : at(keyed.name, last)
-    return at("audit.fields", last) ?? at("people.fields", last) ?? at("readiness.limits", last)
+    const { last, keyed } = partsOf(name)
+    if (keyed) return keyed.names.length === 0 ? last : firstAt(keyed.names, last)
+    const own = NAMED_AT[last]
+    return firstAt(own ? [own] : NAMES, last)
   }
 
   function valueText(name: string, value: string): string {
-    const path = name.split(".")
-    const [group = "", last = ""] = [path[0], path.at(-1) ?? ""]
+    const { last, keyed } = partsOf(name)
     if (INSTANT.test(value)) return stampOf(new Date(value), DEFAULT_ZONE)
     if (CLOCKS.has(last) && /^\d+$/.test(value)) return clockText(Number(value))
-    const keyed = path.length > 1 ? KEYED[group]?.value : undefined
-    const places = keyed ? [keyed, `${keyed}.${last}`] : (VALUES[last] ?? [])
-    return [...places, "audit.values"].map((place) => at(place, value)).find((text) => text !== null) ?? value
+    const places = keyed ? keyed.values.flatMap((place) => [`${place}.${last}`, place]) : (VALUES[last] ?? [])
+    const wordOf = (code: string): string => firstAt([...places, "audit.values"], code) ?? code
+    // A step of the ladder is its hours and its code.
+    return last === "ladder" ? value.split(" ").map(wordOf).join(" ") : wordOf(value)
   }
 
   const text = (name: string, value: string): string =>

@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { auditWords } from "@/lib/audit/queries/words"
 import { differences } from "@/lib/audit/rules/differences"
+import { eventSettings } from "@/lib/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
+import { seatingSettings } from "@/lib/seating/schema"
+import { tableSettings } from "@/lib/seating/schema/table"
+import { fieldsWithoutWords } from "@/tests/support/audit-words"
 
 const said = (locale: Locale, before: unknown, after: unknown): string[] =>
   auditWords(locale)
@@ -33,10 +37,45 @@ describe("the audit log shows words, not what is stored", () => {
     ["how seats were arranged", null, { settings: { rostrum: "executive" } }, "主席台:  → 前排为执行主席", "Rostrum: "],
     ["opening hours", { opensAt: 480 }, { opensAt: 510 }, "开放时间起: 08:00 → 08:30", "Opens at: 08:00 → 08:30"],
     ["an instant", null, { dueAt: "2027-01-12T00:30:00.000Z" }, "期限:  → 2027-01-12 08:30", "Deadline"],
+    ["another delegation", { groupId: "一团" }, { groupId: "二团" }, "代表团: 一团 → 二团", "一团 → 二团"],
+    ["a short name", { shortName: "东山" }, { shortName: "东山镇" }, "简称: 东山 → 东山镇", "东山 → 东山镇"],
+    [
+      "checking afterwards",
+      { checkAfterwards: false },
+      { checkAfterwards: true },
+      "事后由另一人核对: 否 → 是",
+      "no → yes",
+    ],
+    [
+      "an order of seats",
+      null,
+      { settings: { insideOrder: "rows" } },
+      "团内次序:  → 横排，从左到右",
+      "Rows, left to right",
+    ],
+    ["a table's host", null, { tables: { hostEach: "must" } }, "每桌一位桌长:  → 必须", ""],
+    [
+      "a step of following up",
+      null,
+      { ladder: [{ hours: 12, step: "liaison" }] },
+      "催报步骤:  → 12 通知联络员",
+      "12 Tell",
+    ],
     ["a yes", { bookable: false }, { bookable: true }, "可预订: 否 → 是", "no → yes"],
   ])("%s", (_, before, after, chinese, english) => {
     expect(said("zh-CN", before, after)).toEqual([expect.stringContaining(chinese)])
     expect(said("en", before, after)).toEqual([expect.stringContaining(english)])
+  })
+
+  it.each([
+    ["an event", eventSettings.parse({})],
+    ["a plan", { settings: seatingSettings.parse({}) }],
+    ["a banquet", { tables: tableSettings.parse({}) }],
+  ])("has a word for every setting of %s", (_, settings) => {
+    const filled = JSON.parse(JSON.stringify(settings), (__, value) =>
+      value === null || value.length === 0 ? 1 : value,
+    )
+    expect(fieldsWithoutWords(null, filled)).toEqual([])
   })
 
   it("leaves out what only the program reads", () => {

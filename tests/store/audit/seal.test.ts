@@ -27,7 +27,7 @@ const write = (count: number, phone = "13800000000") =>
     Array.from({ length: count }, (_, n) => ({
       action: "people.update",
       subject: { kind: "person", id: `p${n}`, title: `代表${n}` },
-      after: { phone, n },
+      after: { phone, number: n },
     })),
   )
 const idOf = async (title: string): Promise<bigint> =>
