@@ -39,8 +39,9 @@ export const isUniqueViolation = (error: unknown): boolean =>
  */
 export type Breakdown = "away" | "lost" | "full"
 
-/** It starts, has no connection left, or has no place for what it should keep. */
+/** It starts, only reads until it is the primary again, has no connection left, or has no place for what it should keep. */
 const STATES: Readonly<Record<string, Breakdown>> = {
+  "25006": "away",
   "53100": "full",
   "53300": "away",
   "57P01": "lost",

@@ -81,6 +81,29 @@ test.each(["SELECT 1 AS one FROM pg_sleep(1)", "WITH slept AS (SELECT pg_sleep(1
   },
 )
 
+test("a statement waits while a restarted database only reads, and is saved once", async () => {
+  await asOwner(
+    `CREATE SEQUENCE tries;
+     CREATE FUNCTION standby() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$ BEGIN
+       IF nextval('tries') < 3 THEN RAISE read_only_sql_transaction; END IF; RETURN NULL; END $$;
+     CREATE TRIGGER standby BEFORE INSERT ON "Venue" EXECUTE FUNCTION standby()`,
+  )
+  await db()
+    .venue.create({ data: { name: "礼堂" } })
+    .finally(() => asOwner('DROP TRIGGER standby ON "Venue"'))
+  expect(await names()).toEqual(["礼堂"])
+})
+
+test("work on a database that goes on only reading is refused as not saved", async () => {
+  expectConsole(/transaction.again/)
+  const saving = inTransaction(async (tx) => {
+    await tx.$executeRaw`SET TRANSACTION READ ONLY`
+    return accept(await tx.venue.create({ data: { name: "礼堂" } }))
+  })
+  expect(await saving.catch(refuseTrouble)).toEqual({ ok: false, refusal: { code: "database_away" } })
+  expect(await names()).toEqual([])
+})
+
 test("a full disk is told as such, and everything else is a fault of the program", async () => {
   const full = db().$executeRaw`DO $$ BEGIN RAISE EXCEPTION 'could not extend file' USING ERRCODE = '53100'; END $$`
   expect(await full.catch(refuseTrouble)).toEqual({ ok: false, refusal: { code: "disk_full" } })
