@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, rmSync } from "node:fs"
+import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { Client } from "pg"
@@ -24,6 +24,22 @@ afterEach(async () => {
 
 const holder = () =>
   runScript("tests/support/scripts/hold-server.ts", [], { HUIWU_DATA: data, DATABASE_URL: undefined })
+
+test.runIf(process.platform === "linux")(
+  "a killed server's number now belongs to a thread of the launcher, as in a new container: it starts [needs Linux]",
+  async () => {
+    const first = await startEmbedded(data)
+    await first.stop()
+    const { cluster, sockets } = first.place
+    const thread = readdirSync("/proc/self/task").find((id) => Number(id) !== process.pid)
+    // Under root the server is another user, whom the number would not stop. Files it cannot read do.
+    for (const file of [path.join(cluster, "postmaster.pid"), path.join(sockets, ".s.PGSQL.5432.lock")])
+      writeFileSync(file, `${thread}\n${cluster}\n`, { mode: 0o600 })
+    const second = await startEmbedded(data)
+    expect(runningPid(second.place)).not.toBeNull()
+    await second.stop()
+  },
+)
 
 describe("the database process is killed", () => {
   let server: Embedded

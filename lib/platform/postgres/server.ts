@@ -43,6 +43,17 @@ export function runningPid(place: Place): number | null {
   }
 }
 
+/**
+ * A killed server leaves lock files with its pid. In a new container a thread of this launcher may get that number, and
+ * PostgreSQL would take it for a server that still runs.
+ */
+async function removeFalseLocks(place: Place): Promise<void> {
+  for (const file of [path.join(place.cluster, "postmaster.pid"), path.join(place.sockets, ".s.PGSQL.5432.lock")]) {
+    const pid = Number.parseInt(await readFile(file, "utf8").catch(() => ""), 10)
+    if (existsSync(`/proc/self/task/${pid}`)) await rm(file, { force: true })
+  }
+}
+
 async function initialise(place: Place, initdb: string): Promise<void> {
   const files = await readdir(place.cluster)
   if (files.includes("PG_VERSION") && files.includes("global")) return
@@ -114,6 +125,7 @@ export async function ensureServer(place: Place, options: ServerOptions = {}): P
   let reason = "?"
   while (Date.now() < deadline) {
     if (!runningPid(place) && (!child || child.exitCode !== null || child.signalCode !== null)) {
+      await removeFalseLocks(place)
       child = run(binaries.postgres, serverArguments(place, options), place.owner, "/", log)
       child.on("error", (error) => {
         reason = error.message
