@@ -1,5 +1,8 @@
 import { PHASE_PRODUCTION_SERVER } from "next/constants.js"
 
+// Offices are on closed networks. Next reads this after its configuration, however it was started.
+process.env.NEXT_TELEMETRY_DISABLED = "1"
+
 // Several developer servers side by side each need a folder of their own (lib/cli/dev.ts).
 const dist = process.env.HUIWU_DIST
 
