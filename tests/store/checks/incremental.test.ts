@@ -4,6 +4,7 @@ import { changedBetween, stateOf } from "@/lib/checks/queries/changes"
 import { type FindingStream, findingStream } from "@/lib/checks/queries/stream"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { applyMoves } from "@/lib/seating/store/move"
 import { assignOwner } from "@/lib/tasks/store/plan"
 import { freshDatabase } from "@/tests/support/database"
 import { pickerOf, randomOf } from "@/tests/support/random"
@@ -46,6 +47,21 @@ test("after any edits, what is read again is what a full run reads and finds", {
   expect([...done].sort()).toEqual(Object.keys(edits).sort())
   expect(await db().auditEntry.count({ where: { action: "seating.follow" } })).toBeGreaterThan(1)
   expect(partial).toBeGreaterThan(160)
+})
+
+test("a plan that follows another is checked again, also when none of its own seats has changed", async () => {
+  const session = await sessionToEdit()
+  const { eventId, organiser, people, planId, followerId } = session
+  const moves = [{ participationId: people.赵四 ?? "", from: "0/1/2", to: null, reason: null }]
+  const lacksSeat = async () =>
+    (await findingStream(await headOf(session))).findings.some(
+      ({ code, about, members }) =>
+        code === "without_seat" && about === "闭幕会" && members?.each.includes(people.赵四 ?? ""),
+    )
+  accepted(await applyMoves(organiser, { eventId, planId: followerId, moves }))
+  expect(await lacksSeat()).toBe(false)
+  accepted(await applyMoves(organiser, { eventId, planId, moves }))
+  expect(await lacksSeat()).toBe(true)
 })
 
 test("a change is seen although a later one was committed, and read, before it", async () => {
