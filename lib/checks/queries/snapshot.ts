@@ -114,7 +114,13 @@ export function wholeSnapshot(
     seating: seats.then(({ seating }) => seating),
     stages: seats.then(({ stages }) => stages),
     letters: kept.letters ?? plan.then(({ meetings }) => lettersOf(event, meetings, client)),
-    list: kept.list ?? plan.then(({ participants }) => listFactsOf(eventId, participants, client)),
+    list:
+      kept.list ??
+      listFactsOf(
+        eventId,
+        plan.then(({ participants }) => participants),
+        client,
+      ),
     prints: kept.prints ?? stalePrints(event, tx),
     papers: kept.papers ?? paperFactsOf(eventId, client),
     texts: kept.texts ?? checkedTextsOf(eventId, client),
