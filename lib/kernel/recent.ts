@@ -43,9 +43,8 @@ export function oncePer<K extends object, V>(make: (key: K) => V): (key: K) => V
 const INPUTS = 8
 
 /**
- * Calls `make` again only for an input that differs from the last few with the same anchor: an object within the input, whose
- * end also ends the memory. For work on a part of a list, which an edit elsewhere leaves as it is. Inputs and results must not be
- * changed.
+ * Calls `make` again only when the input differs from the last few. Results are kept for as long as the anchor lives, which is an
+ * object within the input. For work on a part of a list that an edit elsewhere leaves alone. Inputs and results must not be changed.
  */
 export function whileSame<I, V>(anchorOf: (input: I) => object | undefined, make: (input: I) => V): (input: I) => V {
   const made = new WeakMap<object, readonly { input: I; value: V }[]>()

@@ -5,7 +5,7 @@ import type { HallGeometry, Seat } from "@/lib/venues/schema"
 import type { SeatingFinding } from "../schema"
 import type { PlanToCheck, SeatedPerson } from "./check"
 import { excusedFromOrder } from "./check-constraints"
-import { blockOf, readOrder, type SeatedBlock, walkedPlaces } from "./check-order"
+import { blockPlaces, readOrder, type SeatedBlock, walkedPlaces } from "./check-order"
 import type { Asked } from "./constraints/asked"
 import { hallIndex, partsOf } from "./constraints/hall-index"
 import { countsInBlock } from "./constraints/placed"
@@ -48,7 +48,7 @@ export function checkDelegations(
       delegation: group[0]?.person.groupName ?? "",
       own,
       heldSeats,
-      block: blockOf([...own.map(({ seat }) => seat), ...heldSeats], places),
+      block: blockPlaces([...own.map(({ seat }) => seat), ...heldSeats], places),
       excused: own.filter(({ person }) => excusedIds.has(person.id)).map(({ person }) => person.id),
       settings,
       customs,

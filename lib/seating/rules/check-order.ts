@@ -77,7 +77,7 @@ export function readOrder({ own, block, excused, settings, customs }: SeatedBloc
 }
 
 /** The places of these seats, and the empty ones between them. */
-export function blockOf(seats: readonly Seat[], { placeOf, rowOf, isEmpty }: WalkedPlaces): GridSeat[] {
+export function blockPlaces(seats: readonly Seat[], { placeOf, rowOf, isEmpty }: WalkedPlaces): GridSeat[] {
   const own = new Set(seats.map((seat) => placeOf.get(seat.id)).filter((place) => place !== undefined))
   const spans = new Map<readonly GridSeat[] | undefined, { from: number; to: number }>()
   for (const place of own) {
