@@ -4,6 +4,7 @@ import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { MeetingPlan } from "@/lib/meetings/schema"
 import { groupsOf } from "@/lib/people/queries/participants"
+import { attendingOf } from "../rules/attending"
 import { defaultConstraints } from "../rules/constraints/defaults"
 import { judgeConstraints } from "../rules/constraints/judge"
 import { explainInfeasible } from "../rules/feasible/explain"
@@ -34,7 +35,7 @@ export async function constraintsFor(
   const page = { event: access.event, meeting, mayEdit: mayEditArea(actor, access.membership, "seating") }
   if (!plan || !hall) return { ...page, plan: null }
   const input = engineInput(situation, hall.geometry, access.event.settings, plan.settings)
-  const attending = new Set(attendIds)
+  const attending = attendingOf(attendIds)
   const named = new Set(plan.constraints.flatMap(namedIn))
   const shown = participants.filter((person) => attending.has(person.id) || named.has(person.id))
   return {

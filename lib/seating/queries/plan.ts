@@ -9,6 +9,7 @@ import { db } from "@/lib/platform/db"
 import { plainHall } from "@/lib/venues/queries/halls"
 import { hallGeometry } from "@/lib/venues/rules/geometry"
 import { chosenFindings } from "../checks"
+import { attendingOf } from "../rules/attending"
 import { checkSeating } from "../rules/check"
 import { requirementsDto } from "../rules/constraints/requirements"
 import { explainInfeasible } from "../rules/feasible/explain"
@@ -92,7 +93,7 @@ async function planDto(
   const history = await historyOf(event)
   const input = engineInput(situation, hall.geometry, event.settings, plan.settings)
   const seated = new Set(plan.seats.map((seat) => seat.participationId))
-  const attending = new Set(attendIds)
+  const attending = attendingOf(attendIds)
   const shown = participants.filter((person) => attending.has(person.id) || seated.has(person.id))
   const { id, revision, hallId, closed, away, seats, holds, reserves, settings } = plan
   return {

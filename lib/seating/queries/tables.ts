@@ -5,6 +5,7 @@ import { listedPeople } from "@/lib/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
 import { db } from "@/lib/platform/db"
 import { storedHall } from "@/lib/venues/rules/stored"
+import { attendingOf } from "../rules/attending"
 import { companyOf, peopleIn } from "../rules/constraints/who-where"
 import { engineInput } from "../rules/situation"
 import { tableWishes } from "../rules/tables/wishes"
@@ -38,7 +39,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
   const knowsDiets = maySeePersonalData(actor, access.membership)
   const listed = knowsDiets ? await listedPeople(eventId, db(), attendIds) : []
   const dietOf = new Map(listed.map((person) => [person.id, DIETS.find((diet) => diet === person.diet) ?? ""] as const))
-  const attending = new Set(attendIds)
+  const attending = attendingOf(attendIds)
   const present = situation.participants.filter((person) => attending.has(person.id))
   const company = companyOf(engineInput(situation, hall.geometry, access.event.settings, plan.settings))
   return {

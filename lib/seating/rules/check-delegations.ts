@@ -13,12 +13,12 @@ import { isDue } from "./rotation/cut"
 import { turnOf } from "./rotation/turn"
 
 /** All that the findings of one delegation depend on, besides the hall. */
-type Delegation = SeatedBlock & { readonly delegation: string; readonly heldSeats: readonly Seat[] }
+type SeatedDelegation = SeatedBlock & { readonly delegation: string; readonly heldSeats: readonly Seat[] }
 
 /** An edit touches one or two delegations. The others are not judged again. */
 const judgeIn = oncePer((geometry: HallGeometry) =>
   whileSame(
-    ({ own }: Delegation) => own[0]?.person,
+    ({ own }: SeatedDelegation) => own[0]?.person,
     (delegation) => findingsOf(delegation, geometry),
   ),
 )
@@ -56,7 +56,7 @@ export function checkDelegations(
   })
 }
 
-function findingsOf(seated: Delegation, geometry: HallGeometry): SeatingFinding[] {
+function findingsOf(seated: SeatedDelegation, geometry: HallGeometry): SeatingFinding[] {
   const { delegation, own, heldSeats, settings, customs } = seated
   const { at, seats, around } = hallIndex(geometry)
   const findings: SeatingFinding[] = []

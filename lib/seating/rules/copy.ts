@@ -1,5 +1,6 @@
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { SeatingSeat } from "../schema"
+import { attendingOf } from "./attending"
 
 /**
  * The seats that stay in a plan (`kept`: its locked people) and those that can be copied from another plan in the same
@@ -14,7 +15,7 @@ export function copiedSeats(
   const kept = own.filter((seat) => seat.locked)
   const taken = new Set(kept.map((seat) => seat.seatId))
   const placed = new Set(kept.map((seat) => seat.participationId))
-  const attending = new Set(attendIds)
+  const attending = attendingOf(attendIds)
   const usable = new Set(geometry.seats.filter((seat) => !seat.blocked).map((seat) => seat.id))
   const copied = source.filter(
     ({ seatId, participationId }) =>

@@ -1,6 +1,7 @@
 import type { HallGeometry } from "@/lib/venues/schema"
 import type { SeatHallInput, SeatingSeat, SeatMove } from "../schema"
 import type { MoveRefusal } from "../schema/refusals"
+import { attendingOf } from "./attending"
 import { stagePeople } from "./stage-people"
 
 /** 台下共用: the plan whose hall seats another one follows, with the people in its hall (not on its stage). */
@@ -28,7 +29,7 @@ export function sharedSeats(
   const seatOf = new Map(geometry.seats.map((seat) => [seat.id, seat]))
   const onStage = seats.filter((seat) => seatOf.get(seat.seatId)?.area === "stage")
   const away = new Set([...onStage.map((seat) => seat.participationId), ...stayAway])
-  const attending = new Set(attendIds)
+  const attending = attendingOf(attendIds)
   const ownSeats = new Map(seats.map((seat) => [seat.participationId, seat]))
   const followed = from.seats.flatMap((seat): SeatingSeat[] => {
     if (!attending.has(seat.participationId) || away.has(seat.participationId)) return []

@@ -20,6 +20,7 @@ import {
 } from "../schema"
 import { type Constraint, storedConstraints } from "../schema/constraint"
 import type { TableSettings } from "../schema/table"
+import { attendingOf } from "./attending"
 import { withClosed } from "./closed-seats"
 import { openHolds } from "./hold"
 import { awayNow, type HallFrom, keptSeats } from "./shared-hall"
@@ -115,7 +116,7 @@ export const peopleAt = (meeting: MeetingPlan, participants: readonly Participan
 
 /** People on leave, or represented, who would need a seat. */
 export function awayIdsOf({ meeting, participants, attendIds }: SeatingSituation): string[] {
-  const coming = new Set(attendIds)
+  const coming = attendingOf(attendIds)
   return [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter((id) => !coming.has(id))
 }
 

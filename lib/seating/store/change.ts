@@ -3,6 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { setRanks } from "@/lib/people/store/ranks"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { changeInput } from "../queries/change"
+import { attendingOf } from "../rules/attending"
 import type { SolvedPlan, WorkedProposal } from "../rules/change/propose"
 import { proposeChange } from "../rules/change/propose"
 import { outOf } from "../rules/change/sort-out"
@@ -81,7 +82,7 @@ async function writeChange(
   const { situation, hall, plan } = opened
   const moves = movesOf(chosen)
   const broken = new Set(ask.change.broken)
-  const attendIds = new Set(situation.attendIds)
+  const attendIds = attendingOf(situation.attendIds)
   const decision = decideMoves(
     {
       seats: plan.seats.map((seat) => (released(seat, ask, broken) ? { ...seat, locked: false } : seat)),

@@ -2,6 +2,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { isUniqueViolation } from "@/lib/platform/db-errors"
+import { attendingOf } from "../rules/attending"
 import { decideMoves } from "../rules/moves"
 import { awayAfter, sharedMoves } from "../rules/shared-hall"
 import type { MovesAsk, StepDone } from "../schema"
@@ -46,7 +47,7 @@ export async function moveSeats(
       seats: plan.seats,
       seatOf: new Map(hall.geometry.seats.map((seat) => [seat.id, seat])),
       nameOf: new Map(situation.participants.map((person) => [person.id, person.name])),
-      attendIds: new Set(situation.attendIds),
+      attendIds: attendingOf(situation.attendIds),
     },
     ask.moves,
   )

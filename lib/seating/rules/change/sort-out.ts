@@ -1,5 +1,6 @@
 import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import type { ChangeProblem, SeatChange } from "../../schema/change"
+import { attendingOf } from "../attending"
 import { changedRanks } from "./ranks"
 
 /** A plan before the change. `locked` includes people who follow another plan's hall. */
@@ -38,7 +39,7 @@ export const outOf = ({ absent, substitutes }: SeatChange): ReadonlySet<string> 
 /** Checks a change. Impossible parts are reported as problems and ignored; the rest is applied. */
 export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   const person = new Map(plan.participants.map((participant) => [participant.id, participant]))
-  const attending = new Set(plan.attendIds)
+  const attending = attendingOf(plan.attendIds)
   const was = new Map(plan.seats.map((seat) => [seat.participationId, seat.seatId]))
   const at = new Map(was)
   const problems: ChangeProblem[] = []
