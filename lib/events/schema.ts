@@ -7,7 +7,17 @@ import { limitSettings } from "./schema/limits"
 import { noticeSettings } from "./schema/notices"
 
 /** The areas a clerk can be given. Organisers have all of them. */
-export const AREAS = ["people", "venues", "meetings", "seating", "notices", "tasks", "attendance"] as const
+export const AREAS = [
+  "people",
+  "venues",
+  "meetings",
+  "seating",
+  "notices",
+  "tasks",
+  "attendance",
+  "materials",
+  "logistics",
+] as const
 export type Area = (typeof AREAS)[number]
 
 /**

@@ -4,10 +4,15 @@ import { arrangement } from "@/lib/arrangement/noun"
 import { attendance } from "@/lib/attendance/noun"
 import { audit } from "@/lib/audit/noun"
 import { bookings } from "@/lib/bookings/noun"
+import { buses } from "@/lib/buses/noun"
+import { carAccounts } from "@/lib/car-accounts/noun"
+import { cars } from "@/lib/cars/noun"
 import { channels } from "@/lib/channels/noun"
 import { commandBoard } from "@/lib/command-board/noun"
 import { conflicts } from "@/lib/conflicts/noun"
+import { costs } from "@/lib/costs/noun"
 import { directory } from "@/lib/directory/noun"
+import { dispatch } from "@/lib/dispatch/noun"
 import { documents } from "@/lib/documents/noun"
 import { duty } from "@/lib/duty/noun"
 import { events } from "@/lib/events/noun"
@@ -19,6 +24,9 @@ import { itineraries } from "@/lib/itineraries/noun"
 import { lateChange } from "@/lib/late-change/noun"
 import { ledger } from "@/lib/ledger/noun"
 import { letters } from "@/lib/letters/noun"
+import { lodging } from "@/lib/lodging/noun"
+import { materials } from "@/lib/materials/noun"
+import { meals } from "@/lib/meals/noun"
 import { meetingState } from "@/lib/meeting-state/noun"
 import { meetings } from "@/lib/meetings/noun"
 import { names } from "@/lib/names/noun"
@@ -38,6 +46,8 @@ import { undo } from "@/lib/undo/noun"
 import { undoSteps } from "@/lib/undo-steps/noun"
 import { units } from "@/lib/units/noun"
 import { venues } from "@/lib/venues/noun"
+import { veterans } from "@/lib/veterans/noun"
+import { visits } from "@/lib/visits/noun"
 import { votes } from "@/lib/votes/noun"
 import type { Noun } from "./schema"
 
@@ -75,6 +85,16 @@ export const DECLARED = [
   letters,
   duty,
   incidents,
+  dispatch,
+  cars,
+  carAccounts,
+  veterans,
+  materials,
+  lodging,
+  buses,
+  meals,
+  costs,
+  visits,
   runSheet,
   holidays,
   // From here on, a noun may also ask this list.

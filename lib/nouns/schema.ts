@@ -3,7 +3,9 @@ import type { Tables } from "@/lib/kernel/tables/table"
 import type { StepArea } from "@/lib/undo-steps/schema"
 import type { AfterRestore, Turn } from "@/lib/undo-steps/store/turn"
 import type { OnChange } from "./schema/change"
+import type { Coverage } from "./schema/coverage"
 import type { Facts } from "./schema/facts"
+import type { HandbookParts } from "./schema/handbook"
 import type { MeetingLines } from "./schema/meeting-lines"
 import type { MeetingStateAnswers } from "./schema/meeting-state"
 import type { PersonLines } from "./schema/person-lines"
@@ -70,6 +72,12 @@ export type Noun = {
 
   /** What it has to say on a personal page. */
   readonly personLines?: Later<PersonLines>
+
+  /** Its columns in the table of everybody against everything that they need. */
+  readonly coverage?: Later<Coverage>
+
+  /** Its chapters of an event's handbook. */
+  readonly handbook?: Later<HandbookParts>
 
   readonly jobs?: Later<{ readonly jobs: readonly Job[] }>
 }
