@@ -1,0 +1,66 @@
+import { account, contact, id, label, of, perhaps, prose, texts } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+
+const belongsTo = "office"
+
+export const carsTables = {
+  CarRule: localTable(
+    { id, dispatcherId: perhaps("User"), approverId: perhaps("User"), baseId: perhaps("Place") },
+    { belongsTo, internal: "settings" },
+  ),
+  Place: localTable(
+    { id, name: prose(), otherNames: label(texts), address: prose(), venueId: perhaps("Venue") },
+    { belongsTo, unique: [["name"], ["venueId"]], internal: "far home" },
+  ),
+  PlaceDistance: localTable(
+    { fromId: of("Place"), toId: of("Place") },
+    { belongsTo, key: ["fromId", "toId"], internal: "minutes metres" },
+  ),
+  Driver: localTable(
+    { id, personId: of("Person") },
+    { belongsTo, unique: [["personId"]], internal: "licence licenceUntil hired retired" },
+  ),
+  Vehicle: localTable(
+    { id, name: label(), plate: label(), driverId: perhaps("Driver"), note: prose() },
+    {
+      belongsTo,
+      unique: [["name"]],
+      internal: "kind seats licence hired onCall inspectionUntil insuranceUntil retired createdAt",
+    },
+  ),
+  CarRequest: localTable(
+    {
+      id,
+      purpose: prose(),
+      fromId: of("Place"),
+      toId: of("Place"),
+      groupName: prose(),
+      contact: contact(),
+      payerPersonId: perhaps("Person"),
+      payerUnitId: perhaps("Unit"),
+      payerEventId: perhaps("Event"),
+      meetingId: perhaps("Meeting"),
+      holidayReason: prose(),
+      approvedByName: account(),
+      returnReason: prose(),
+      askedByName: prose(),
+    },
+    {
+      belongsTo,
+      internal: "shape at arrive backAt groupCount alone originKind originKey state askedById createdAt revision",
+    },
+  ),
+  CarRider: localTable(
+    { requestId: of("CarRequest"), personId: of("Person") },
+    { belongsTo, key: ["requestId", "personId"], internal: "position" },
+  ),
+  Trip: localTable(
+    { id, vehicleId: of("Vehicle"), driverId: perhaps("Driver") },
+    { belongsTo, unique: [["year", "number"]], internal: "year number startsAt endsAt metres state revision" },
+  ),
+  TripStop: localTable(
+    { tripId: of("Trip"), requestId: of("CarRequest"), placeId: of("Place") },
+    { belongsTo, key: ["tripId", "position"], internal: "position leg kind at" },
+  ),
+  CarChange: localTable({ byName: account() }, { belongsTo, internal: "id day kind record at undoneAt" }),
+}
