@@ -1,0 +1,54 @@
+import { dayAfter } from "@/lib/kernel/when/days"
+import type { Beds, Hotel, HotelRoom, Nights, Stay } from "../schema"
+
+/** Days since 1970 of an ISO day. */
+export const dayNumber = (day: string): number => Date.parse(day) / 86_400_000
+
+export const nightCount = ({ arrivesOn, leavesOn }: Nights): number => dayNumber(leavesOn) - dayNumber(arrivesOn)
+
+/** Each night as the ISO day on which it begins. */
+export const nightsOf = (stay: Nights): string[] =>
+  Array.from({ length: nightCount(stay) }, (_, night) => dayAfter(stay.arrivesOn, night))
+
+export const sleepsOn = ({ arrivesOn, leavesOn }: Nights, night: string): boolean =>
+  arrivesOn <= night && night < leavesOn
+
+export const shareNight = (a: Nights, b: Nights): boolean => a.arrivesOn < b.leavesOn && b.arrivesOn < a.leavesOn
+
+/** A stay with its room and hotel. */
+export type Lodged = Stay & { readonly room: HotelRoom; readonly hotel: Hotel }
+
+/** Where everybody sleeps, by participation id. */
+export function lodgedOf({ hotels, rooms, stays }: Beds): Map<string, Lodged> {
+  const hotelOf = new Map(hotels.map((hotel) => [hotel.id, hotel]))
+  const roomOf = new Map(rooms.map((room) => [room.id, room]))
+  const lodged = new Map<string, Lodged>()
+  for (const stay of stays) {
+    const room = roomOf.get(stay.roomId)
+    const hotel = room && hotelOf.get(room.hotelId)
+    if (room && hotel) lodged.set(stay.participationId, { ...stay, room, hotel })
+  }
+  return lodged
+}
+
+/** What one hotel gives on one night. A room costs the same whether one sleeps in it or two. */
+export type HotelNight = { hotelId: string; night: string; rooms: number; people: number; fen: number }
+
+/** The nights on which somebody sleeps in a hotel, by hotel and then by night. */
+export function hotelNights(beds: Beds): HotelNight[] {
+  const nights = new Map<string, HotelNight>()
+  const counted = new Set<string>()
+  for (const { room, ...stay } of lodgedOf(beds).values())
+    for (const night of nightsOf(stay)) {
+      const key = `${room.hotelId} ${night}`
+      const line = nights.get(key) ?? { hotelId: room.hotelId, night, rooms: 0, people: 0, fen: 0 }
+      nights.set(key, line)
+      line.people += 1
+      if (counted.has(`${room.id} ${night}`)) continue
+      counted.add(`${room.id} ${night}`)
+      line.rooms += 1
+      line.fen += room.priceFen
+    }
+  const inOrder = [...nights.values()].sort((a, b) => a.night.localeCompare(b.night))
+  return beds.hotels.flatMap(({ id }) => inOrder.filter(({ hotelId }) => hotelId === id))
+}
