@@ -17,7 +17,8 @@ const SOURCES = [
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",
 ]
-const DOOR_SOURCES = ["../components/check-in", "../components/ui/{field,field-group,panel,segmented}.tsx"]
+const DOOR_SOURCES = ["../components/check-in", "../components/ui/{field,field-group,panel,segmented,thumb-button}.tsx"]
+const OFFLINE_SOURCES = [...DOOR_SOURCES, "../components/offline", "../components/ui/badge.tsx"]
 
 async function styles(from, sources) {
   const only = ['@import "tailwindcss" source(none);', ...sources.map((source) => `@source "${source}";`)].join("\n")
@@ -25,11 +26,11 @@ async function styles(from, sources) {
   return (await postcss([tailwind({ optimize: true }), cascadeLayers()]).process(text, { from })).css
 }
 
-/** The page of a door by file name. The readers of codes are files of their own, loaded when they are needed. */
-async function doorFiles(at) {
+/** A bundle and its styles by file name. The readers of codes are files of their own, loaded when they are needed. */
+async function bundleFiles(at, entry, sources) {
   const { outputFiles } = await build({
     absWorkingDir: at(""),
-    entryPoints: ["components/check-in/main.tsx"],
+    entryPoints: [entry],
     bundle: true,
     splitting: true,
     minify: true,
@@ -41,7 +42,7 @@ async function doorFiles(at) {
   })
   return {
     ...Object.fromEntries(outputFiles.map(({ path, contents }) => [basename(path), contents])),
-    "main.css": await styles(at("app/globals.css"), DOOR_SOURCES),
+    "main.css": await styles(at("app/globals.css"), sources),
     "zxing_reader.wasm": readFileSync(at("node_modules/zxing-wasm/dist/reader/zxing_reader.wasm")),
   }
 }
@@ -61,13 +62,21 @@ export async function writeOwnPageFiles(at) {
     "page.css": await styles(at("app/globals.css"), SOURCES),
     "page.js": readFileSync(at("app/p/script.js")),
   })
-  const files = await doorFiles(at)
-  const door = write(files)
-  const checkIn = {
-    styles: `${door}/main.css`,
-    script: `${door}/main.js`,
-    all: Object.keys(files).map((name) => `${door}/${name}`),
+  const bundle = async (entry, sources) => {
+    const files = await bundleFiles(at, entry, sources)
+    const folder = write(files)
+    return {
+      styles: `${folder}/main.css`,
+      script: `${folder}/main.js`,
+      all: Object.keys(files).map((name) => `${folder}/${name}`),
+    }
   }
-  const addresses = { checkIn, styles: `${page}/page.css`, script: `${page}/page.js`, rareFont: `${fonts}/rare.css` }
+  const addresses = {
+    checkIn: await bundle("components/check-in/main.tsx", DOOR_SOURCES),
+    offline: await bundle("components/offline/main.tsx", OFFLINE_SOURCES),
+    styles: `${page}/page.css`,
+    script: `${page}/page.js`,
+    rareFont: `${fonts}/rare.css`,
+  }
   writeFileSync(at("lib/generated/own-page.ts"), `export const OWN_PAGE_FILES = ${JSON.stringify(addresses)}\n`)
 }

@@ -3,9 +3,9 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
+import { ThumbButton } from "@/components/ui/thumb-button"
 import { entryTime, rollSeatText } from "@/lib/attendance/rules/words"
 import { messageWith } from "@/lib/kernel/sentence"
-import { DoorButton } from "./door-button"
 import { ANSWER_TONES, type DoorAnswer, type DoorDesk, isUndoable } from "./use-door"
 
 const LOOKS = {
@@ -35,9 +35,9 @@ function Admit({ answer: { kind, line, way }, desk }: Props) {
   const t = useTranslations("checkIn")
   if (!line || (kind !== "onLeave" && kind !== "elsewhere" && kind !== "notInvited")) return null
   return (
-    <DoorButton onClick={() => desk.write([line.person.id], way)}>
+    <ThumbButton onClick={() => desk.write([line.person.id], way)}>
       {t(kind === "onLeave" ? "cameAnyway" : "admitAnyway")}
-    </DoorButton>
+    </ThumbButton>
   )
 }
 
@@ -45,14 +45,14 @@ function NotThem({ answer, desk }: Props) {
   const t = useTranslations("checkIn")
   const [asking, setAsking] = useState(false)
   if (!isUndoable(answer) || (answer.way !== "code" && answer.way !== "card")) return null
-  if (!asking) return <DoorButton onClick={() => setAsking(true)}>{t("notThem")}</DoorButton>
+  if (!asking) return <ThumbButton onClick={() => setAsking(true)}>{t("notThem")}</ThumbButton>
   return (
     <form
       className="flex w-full items-end gap-2"
       action={(form) => desk.takeBack(answer, String(form.get("name")).trim().replace(/\p{C}/gu, ""))}
     >
       <TextField name="name" label={t("shownBy")} maxLength={100} autoFocus className="flex-1" />
-      <DoorButton type="submit">{t("noteMisuse")}</DoorButton>
+      <ThumbButton type="submit">{t("noteMisuse")}</ThumbButton>
     </form>
   )
 }

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { useEffect, useRef, useState } from "react"
 import { TextField } from "@/components/ui/field"
-import { DoorButton } from "./door-button"
+import { ThumbButton } from "@/components/ui/thumb-button"
 import { readCode, readPhoto } from "./read-code"
 import type { DoorDesk } from "./use-door"
 
@@ -73,9 +73,9 @@ export function ByCode({ desk }: { desk: DoorDesk }) {
           required
           className="flex-1"
         />
-        <DoorButton strong={!live} onClick={() => photo.current?.click()}>
+        <ThumbButton strong={!live} onClick={() => photo.current?.click()}>
           {t("takePhoto")}
-        </DoorButton>
+        </ThumbButton>
       </form>
     </>
   )

@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { ThumbButton } from "@/components/ui/thumb-button"
 import { headTally, linesAt, linesByGroup } from "@/lib/attendance/rules/tally"
-import { DoorButton } from "./door-button"
 import type { DoorDesk } from "./use-door"
 
 /**
@@ -28,12 +28,12 @@ export function ByList({ desk }: { desk: DoorDesk }) {
     return (
       <div className="grid grid-cols-2 gap-2">
         {groups.map(([name, lines]) => (
-          <DoorButton key={name} onClick={() => open(name)}>
+          <ThumbButton key={name} onClick={() => open(name)}>
             {name || common("noGroup")}{" "}
             <span className="font-normal text-ink-2">
               {headTally(lines)[leaving ? "inside" : "came"]}/{lines.length}
             </span>
-          </DoorButton>
+          </ThumbButton>
         ))}
       </div>
     )
@@ -56,8 +56,8 @@ export function ByList({ desk }: { desk: DoorDesk }) {
         ))}
       </FieldGroup>
       <div className="flex gap-2">
-        <DoorButton onClick={() => open(null)}>{t("back")}</DoorButton>
-        <DoorButton
+        <ThumbButton onClick={() => open(null)}>{t("back")}</ThumbButton>
+        <ThumbButton
           strong
           className="flex-1"
           disabled={ticked.length === 0}
@@ -66,7 +66,7 @@ export function ByList({ desk }: { desk: DoorDesk }) {
           {leaving
             ? t("leaveTicked", { count: ticked.length })
             : t("allExcept", { here: ticked.length, except: people.length - ticked.length })}
-        </DoorButton>
+        </ThumbButton>
       </div>
     </>
   )

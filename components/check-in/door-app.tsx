@@ -4,12 +4,12 @@ import { useActionState, useSyncExternalStore } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
+import { ThumbButton } from "@/components/ui/thumb-button"
 import { EARLIEST_ARRIVAL, meetingAfter } from "@/lib/attendance/rules/door"
 import { entryTime } from "@/lib/attendance/rules/words"
 import type { DeviceCard } from "@/lib/attendance/schema/register"
 import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE, dayAndTime } from "@/lib/kernel/zoned"
-import { DoorButton } from "./door-button"
 import { DoorScreen } from "./door-screen"
 import { pairBrowser } from "./server"
 import type { DoorSession, DoorState } from "./session"
@@ -33,7 +33,7 @@ function Pairing({ session, state: { phase, pending } }: Props) {
         <Callout
           tone="amber"
           title={t("held", { count: pending.length })}
-          action={<DoorButton onClick={session.discard}>{t("discard")}</DoorButton>}
+          action={<ThumbButton onClick={session.discard}>{t("discard")}</ThumbButton>}
         >
           {t("heldBody")}
         </Callout>
@@ -48,9 +48,9 @@ function Pairing({ session, state: { phase, pending } }: Props) {
         autoComplete="off"
         autoCapitalize="characters"
       />
-      <DoorButton type="submit" strong disabled={busy}>
+      <ThumbButton type="submit" strong disabled={busy}>
         {t("pair")}
-      </DoorButton>
+      </ThumbButton>
     </form>
   )
 }
@@ -65,10 +65,10 @@ function MeetingChoice({ session, device }: { session: DoorSession; device: Devi
       {[...device.meetings]
         .sort((a, b) => Number(a.endsAt < now) - Number(b.endsAt < now))
         .map(({ id, title, startsAt }) => (
-          <DoorButton key={id} className="flex-wrap py-2" onClick={() => session.open(id)}>
+          <ThumbButton key={id} className="flex-wrap py-2" onClick={() => session.open(id)}>
             {title}{" "}
             <span className="font-normal text-ink-2">{dayAndTime(new Date(startsAt), device.zone, locale)}</span>
-          </DoorButton>
+          </ThumbButton>
         ))}
     </div>
   )
@@ -126,9 +126,9 @@ function Warnings({ session, state: { storageFailed, refused, copy, online, devi
             {t("closedAt", { time: entryTime({ at: roll.endedAt }, roll.zone) })}
           </h2>
           {next ? (
-            <DoorButton strong className="py-2" onClick={() => session.open(next.id)}>
+            <ThumbButton strong className="py-2" onClick={() => session.open(next.id)}>
               {t("openNext", { title: next.title, time: dayAndTime(new Date(next.startsAt), roll.zone, locale) })}
-            </DoorButton>
+            </ThumbButton>
           ) : (
             <p className="m-0 text-ink-2">{t("noNext")}</p>
           )}
@@ -143,7 +143,7 @@ function Warnings({ session, state: { storageFailed, refused, copy, online, devi
         <Callout
           tone="seal"
           title={t("refused", { count: refused.length })}
-          action={<DoorButton onClick={session.dismissRefused}>{t("understood")}</DoorButton>}
+          action={<ThumbButton onClick={session.dismissRefused}>{t("understood")}</ThumbButton>}
         >
           {t("refusedBody")}
         </Callout>

@@ -3,6 +3,7 @@ import { useTranslations } from "next-intl"
 import { useEffect, useState } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { CheckField } from "@/components/ui/field"
+import { ThumbButton } from "@/components/ui/thumb-button"
 import { entryTime } from "@/lib/attendance/rules/words"
 import type { DoorWay, RegisterCopy } from "@/lib/attendance/schema/register"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -11,7 +12,6 @@ import { ByCode } from "./by-code"
 import { ByList } from "./by-list"
 import { ByName } from "./by-name"
 import { BySeat } from "./by-seat"
-import { DoorButton } from "./door-button"
 import type { DoorOutside, DoorSession, DoorState } from "./session"
 import { playAnswer } from "./sound"
 import { ANSWER_TONES, type DoorAnswer, type DoorDesk, isUndoable, useDoor } from "./use-door"
@@ -147,7 +147,7 @@ export function DoorScreen({ session, state, copy }: { session: DoorSession; sta
         </div>
         <div className="grid grid-cols-2 gap-2 lg:grid-cols-4">
           {WAYS.map(({ way, Icon }) => (
-            <DoorButton
+            <ThumbButton
               key={way}
               strong={way === "code" && !open}
               aria-pressed={way === open}
@@ -155,17 +155,17 @@ export function DoorScreen({ session, state, copy }: { session: DoorSession; sta
               onClick={() => setOpen(way === open ? null : way)}
             >
               <Icon className="shrink-0" /> {t(`ways.${way}`)}
-            </DoorButton>
+            </ThumbButton>
           ))}
         </div>
-        <DoorButton disabled={!undoable} onClick={() => undoable && desk.takeBack(undoable)}>
+        <ThumbButton disabled={!undoable} onClick={() => undoable && desk.takeBack(undoable)}>
           <Undo2 size={18} /> {t("undo")}
           {undoable ? (
             <span className="font-normal text-ink-2">
               {answerSubject(undoable)} {entryTime(undoable, desk.roll.zone)}
             </span>
           ) : null}
-        </DoorButton>
+        </ThumbButton>
         <div className="flex flex-wrap items-center justify-between gap-x-3">
           <CheckField
             label={t("selfCode")}

@@ -3,23 +3,27 @@
 import "@/components/ui/old-browser"
 import { createTranslator, NextIntlClientProvider } from "next-intl"
 import { createRoot } from "react-dom/client"
+import { guardLeaving, keepPage } from "@/components/offline/keep-page"
+import { readClocks } from "@/components/offline/queue"
+import { browserStorage } from "@/components/offline/storage"
+import type { SentEntry } from "@/lib/attendance/schema/asks"
 import { localeOf } from "@/lib/kernel/locale"
 import { DoorApp } from "./door-app"
 import { pairBrowser, postFromDoor } from "./server"
 import { DoorSession } from "./session"
-import { browserStorage } from "./storage"
+import type { DoorKept } from "./storage"
 
 /** Milliseconds between two looks at what other doors did. */
 const EVERY = 1500
 
-const root = document.getElementById("door") as HTMLElement
+const root = document.getElementById("page") as HTMLElement
 const { words = "{}", files = "[]", rareFont = "" } = root.dataset
 const locale = localeOf(document.documentElement.lang)
 const messages = JSON.parse(words)
 const session = new DoorSession({
-  storage: browserStorage(),
+  storage: browserStorage<DoorKept, SentEntry>("huiwu-check-in"),
   send: (ask) => postFromDoor("sync", ask),
-  read: () => ({ wall: Date.now(), steady: performance.now() }),
+  read: readClocks,
 })
 
 createRoot(root).render(
@@ -39,29 +43,15 @@ async function pairFromAddress(): Promise<void> {
   if (problem) alert(createTranslator({ locale, messages, namespace: "checkIn" })(`pairing.${problem}`))
 }
 
-/** Fetches the readers of codes before the network goes: into the service worker's cache, or else the browser's own. */
-async function keepFiles(): Promise<void> {
-  const all = [location.pathname + location.search, ...(JSON.parse(files) as string[])]
-  if (!navigator.serviceWorker) return void (await Promise.all(all.map(async (file) => (await fetch(file)).blob())))
-  await navigator.serviceWorker.register("/check-in.js", { scope: "/check-in" })
-  const cache = await caches.open("check-in")
-  await cache.addAll(all)
-  for (const kept of await cache.keys()) if (!all.some((file) => kept.url.endsWith(file))) await cache.delete(kept)
-}
-
 void session
   .start()
   .then(pairFromAddress)
-  .then(keepFiles)
+  .then(() => keepPage(JSON.parse(files)))
   .catch(() => {})
 setInterval(() => {
   const { phase, online } = session.state
   if (phase === "paired" || !online) void session.sync()
 }, EVERY)
 addEventListener("hashchange", pairFromAddress)
-addEventListener("beforeunload", (event) => {
-  const { online, storageFailed, pending } = session.state
-  if ((storageFailed && pending.length > 0) || (!online && !navigator.serviceWorker?.controller))
-    event.returnValue = true
-})
+guardLeaving(session)
 document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: rareFont }))

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest"
 import { linkTokenHash } from "@/lib/accounts/rules/link-token"
 import { checkInCode, codeDigest } from "@/lib/attendance/rules/codes"
-import { advanceClock, correctedTime } from "@/lib/attendance/rules/device-clock"
 import { isStillIn, repeatsOf } from "@/lib/attendance/rules/door"
 import { dayStanding, NO_MOVEMENTS, replay } from "@/lib/attendance/rules/fold"
 import { outOfOffice, suspendedAt } from "@/lib/attendance/rules/mandates"
@@ -16,6 +15,7 @@ import type {
   RollPerson,
 } from "@/lib/attendance/schema/register"
 import { attendanceSettings } from "@/lib/events/schema/attendance"
+import { advanceClock, correctedTime } from "@/lib/kernel/device-clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { randomOf } from "../seating/constraints/small"
 

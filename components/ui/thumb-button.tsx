@@ -2,7 +2,7 @@ import type { ButtonHTMLAttributes } from "react"
 import { classNames } from "@/components/ui/class-names"
 
 /** A button for a thumb. */
-export const DoorButton = ({
+export const ThumbButton = ({
   strong,
   className,
   ...rest

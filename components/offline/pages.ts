@@ -1,0 +1,4 @@
+import type { ComponentType } from "react"
+
+/** The pages that work without a network, by the name that their route gives to `offlinePage`. Each has a folder here. */
+export const OFFLINE_PAGES: Readonly<Record<string, () => Promise<ComponentType>>> = {}
