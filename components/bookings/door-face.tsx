@@ -131,8 +131,8 @@ function NowPart({
       ) : null}
       {offers.arrive || offers.extend ? (
         <div style={{ marginTop: "2vw" }}>
-          {offers.arrive ? <ThumbButton {...button} want="arrive" label={t("door.arrive")} /> : null}
-          {offers.extend ? <ThumbButton {...button} want="extend" label={t("door.extend")} /> : null}
+          {offers.arrive ? <DoorButton {...button} want="arrive" label={t("door.arrive")} /> : null}
+          {offers.extend ? <DoorButton {...button} want="extend" label={t("door.extend")} /> : null}
         </div>
       ) : null}
       {offers.arrive && view.freeAfterMinutes > 0 ? (
@@ -145,7 +145,7 @@ function NowPart({
 }
 
 /** A plain form, so that it works without scripts. */
-function ThumbButton({
+function DoorButton({
   want,
   label,
   token,
