@@ -1,5 +1,7 @@
 import type { Noun } from "@/lib/nouns/schema"
+import { carAccountsTables } from "./tables"
 
 export const carAccounts = {
   name: "car-accounts",
+  tables: carAccountsTables,
 } satisfies Noun

@@ -1,0 +1,45 @@
+import { z } from "zod"
+import { id, of, perhaps, prose } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+
+const belongsTo = "office"
+
+export const carAccountsTables = {
+  CarPrice: localTable(
+    { id },
+    { belongsTo, unique: [["validFrom", "kind", "hired"]], internal: "validFrom kind hired tripFen kmFen waitFen" },
+  ),
+  TripRecord: localTable(
+    { tripId: of("Trip"), answer: prose() },
+    { belongsTo, key: ["tripId"], internal: "outAt inAt outKm inKm statedMetres extraFen answeredFor" },
+  ),
+  TripCorrection: localTable(
+    { id, tripId: of("Trip"), reason: prose(), changes: prose(z.unknown()), byName: prose() },
+    { belongsTo, internal: "at transactionId" },
+  ),
+  DriverReport: localTable(
+    { tripId: of("Trip"), note: prose() },
+    { belongsTo, key: ["nonce"], internal: "nonce kind at settledAt" },
+  ),
+  CarEntry: localTable(
+    {
+      id,
+      personId: perhaps("Person"),
+      unitId: perhaps("Unit"),
+      eventId: perhaps("Event"),
+      tripId: perhaps("Trip"),
+      note: prose(),
+      byName: prose(),
+    },
+    {
+      belongsTo,
+      unique: [["reversesId"]],
+      internal: "kind day fen payerKind requestId reversesId at",
+      ignoresChange: "It records what was spent, which no later change of a plan takes back.",
+    },
+  ),
+  CarExpense: localTable(
+    { id, vehicleId: of("Vehicle"), note: prose() },
+    { belongsTo, internal: "day kind fen millilitres" },
+  ),
+}
