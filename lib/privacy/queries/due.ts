@@ -39,6 +39,8 @@ export async function dueToErase(now: Date): Promise<Due> {
           CASE WHEN EXISTS (SELECT 1 FROM "DutyMember" WHERE "participationId" = place.id)
             OR EXISTS (SELECT 1 FROM "ContingencyPlan" WHERE place.id IN ("ownerId", "backupId")) THEN ${today}::date END
         ) FROM "Participation" place WHERE "eventId" = ${OFFICE_ID}
+      UNION ALL SELECT "personId", ${today}::date FROM "Driver" WHERE NOT retired
+      UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "CarRider" JOIN "CarRequest" ON id = "requestId"
       UNION ALL SELECT "personId", date::date FROM "EnteredAttendance"
       UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "AbsenceDecision"
     ), kept AS (SELECT "personId", max(day) + make_interval(months => ${eraseMonths}) AS until FROM uses GROUP BY 1)

@@ -1,0 +1,41 @@
+import { type CarRequest, LEGS, type Leg, type Wish } from "../schema/request"
+import type { CarPlan, Draft } from "../schema/trip"
+import { warningsOf } from "./effects"
+import { joined, placeRide, planAfter, takeOff } from "./moves"
+import { headsOf, legsOf, requestIn, tripOf } from "./rides"
+
+/** The plan with a request as it is going to be. */
+export const withRequest = (plan: CarPlan, request: CarRequest): CarPlan => ({
+  ...plan,
+  requests: [...plan.requests.filter(({ id }) => id !== request.id), request],
+})
+
+/** The rides that a changed wish makes other than they were. */
+export function changedLegs(before: Wish, after: Wish): Leg[] {
+  const differs = (fields: readonly (keyof Wish)[]): boolean => fields.some((field) => before[field] !== after[field])
+  const isWider = headsOf(after) > headsOf(before) || (after.alone && !before.alone)
+  const waits = before.shape === "WAIT" || after.shape === "WAIT"
+  const both = isWider || differs(["fromId", "toId"]) || (waits && differs(["shape", "at", "arrive", "backAt"]))
+  return LEGS.filter((leg) => both || differs(leg === "OUT" ? ["at", "arrive"] : ["backAt"]))
+}
+
+/**
+ * What becomes of a request's trips when it changes. Each ride that differs leaves its trip, and goes by the vehicle that it had if
+ * that keeps the office's rule for everybody.
+ */
+export function refitted(plan: CarPlan, after: CarRequest): Draft {
+  const rides = changedLegs(requestIn(plan, after.id), after).map((leg) => ({ requestId: after.id, leg }))
+  const off = takeOff(plan, rides)
+  let draft = off
+  const spare = [...off.cancel]
+  for (const key of rides.filter(({ leg }) => legsOf(after).includes(leg))) {
+    const old = tripOf(plan.trips, key)
+    const next = planAfter(withRequest(plan, after), draft)
+    if (!old || tripOf(draft.put, key) || tripOf(next.trips, key)) continue
+    const placed = placeRide(next, key, { vehicleId: old.vehicleId })
+    if (!placed.ok || warningsOf(next, placed.value).length > 0) continue
+    const put = placed.value.put.map((trip) => (trip.id === "" ? { ...trip, id: spare.shift() ?? "" } : trip))
+    draft = joined(draft, { put, cancel: [] })
+  }
+  return draft
+}

@@ -1,0 +1,113 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { enumerated } from "@/lib/kernel/listed"
+import { dayOf } from "@/lib/kernel/zoned"
+import { type CarRequest, type Leg, OWN_ORIGINS, type Wish } from "../schema/request"
+import type { CarPlan, Draft, PlannedTrip, RideKey, Stop, Trip } from "../schema/trip"
+import { driveIn } from "./roads"
+
+/** One way of a request, with the times at which its riders may be picked up. */
+export type Ride = RideKey & {
+  readonly request: CarRequest
+  readonly fromId: string
+  readonly toId: string
+  readonly wanted: number
+  readonly earliest: number
+  readonly latest: number
+  /** When they must be there; null when they named the time of leaving. */
+  readonly due: number | null
+  /** The most minutes that they may spend in the car. */
+  readonly longest: number
+}
+
+export const keyOf = ({ requestId, leg }: RideKey): string => `${requestId} ${leg}`
+export const isRide = (key: RideKey) => (other: RideKey) => other.requestId === key.requestId && other.leg === key.leg
+
+export const headsOf = (wish: Pick<Wish, "riderIds" | "groupCount">): number => wish.riderIds.length + wish.groupCount
+export const legsOf = ({ shape }: Pick<Wish, "shape">): Leg[] => (shape === "ONE_WAY" ? ["OUT"] : ["OUT", "BACK"])
+export const isLive = ({ state }: Pick<CarRequest, "state">): boolean => state === "WAITING" || state === "APPROVED"
+export const dayIn = ({ zone }: Pick<CarPlan, "zone">, minute: number): string => dayOf(fromMinutes(minute), zone)
+
+/** "崔毅、高远", "调研组". */
+export const whoOf = ({ riders, groupName }: Pick<CarRequest, "riders" | "groupName">): string =>
+  enumerated([...riders.map(({ name }) => name), groupName].filter(Boolean))
+
+/** "2027-0012"; "" for a trip without a number. */
+export const ticketOf = ({ year, number }: { year: number; number: number | null }): string =>
+  number === null ? "" : `${year}-${String(number).padStart(4, "0")}`
+
+export function requestIn(plan: Pick<CarPlan, "requests">, requestId: string): CarRequest {
+  const request = plan.requests.find(({ id }) => id === requestId)
+  if (!request) throw new Error(`The plan lacks the request ${requestId}.`)
+  return request
+}
+
+export function rideOf(plan: CarPlan, key: RideKey): Ride {
+  const request = requestIn(plan, key.requestId)
+  const { earlyMinutes, lateMinutes, detourMinutes } = plan.rule
+  const isBack = key.leg === "BACK"
+  const fromId = isBack ? request.toId : request.fromId
+  const toId = isBack ? request.fromId : request.toId
+  const direct = driveIn(plan, fromId, toId)?.minutes ?? 0
+  const ride = { requestId: key.requestId, leg: key.leg, request, fromId, toId, longest: direct + detourMinutes }
+  if (!isBack && request.arrive) {
+    const wanted = request.at - direct
+    const earliest = wanted - Math.max(earlyMinutes, detourMinutes)
+    return { ...ride, wanted, earliest, latest: wanted, due: request.at }
+  }
+  const wanted = isBack ? (request.backAt ?? request.at) : request.at
+  return { ...ride, wanted, earliest: wanted - (isBack ? 0 : earlyMinutes), latest: wanted + lateMinutes, due: null }
+}
+
+/** The ways that go by one car: both, when it waits. */
+export const ridesWith = (plan: CarPlan, key: RideKey): Ride[] =>
+  (requestIn(plan, key.requestId).shape === "WAIT" ? legsOf({ shape: "WAIT" }) : [key.leg]).map((leg) =>
+    rideOf(plan, { requestId: key.requestId, leg }),
+  )
+
+export const tripOf = <T extends PlannedTrip>(trips: readonly T[], key: RideKey): T | undefined =>
+  trips.find(({ stops }) => stops.some(isRide(key)))
+
+/** The ways on an ISO day that are wanted and have no car, earliest first. With a waiting car, the way there stands for both. */
+export const unservedOn = (plan: CarPlan, day: string): Ride[] =>
+  plan.requests
+    .filter(isLive)
+    .flatMap((request) => legsOf(request).map((leg) => rideOf(plan, { requestId: request.id, leg })))
+    .filter((ride) => !tripOf(plan.trips, ride))
+    .filter(
+      (ride) => ride.leg === "OUT" || ride.request.shape !== "WAIT" || tripOf(plan.trips, { ...ride, leg: "OUT" }),
+    )
+    .filter((ride) => dayIn(plan, ride.due ?? ride.wanted) === day)
+    .sort((a, b) => a.wanted - b.wanted)
+
+/** Requests of one class may share a car. The office's own people are one class, and so are those whom another noun sends. */
+export const sharingClass = ({ id, alone, originKind }: CarRequest): string =>
+  alone ? id : OWN_ORIGINS.includes(originKind) ? "office" : originKind
+
+/** Where a ride gets in and out on a trip. */
+export function stopsOf({ stops }: Pick<PlannedTrip, "stops">, key: RideKey): { pickUp: Stop; dropOff: Stop } | null {
+  const [pickUp, dropOff] = stops.filter(isRide(key))
+  return pickUp && dropOff ? { pickUp, dropOff } : null
+}
+
+export const pickUpsOf = <S extends Pick<Stop, "kind">>({ stops }: { stops: readonly S[] }): S[] =>
+  stops.filter(({ kind }) => kind === "PICK_UP")
+
+/** The car has left, by its driver's report or by the clock. */
+export const hasStarted = (trip: Trip, now: number): boolean => trip.state !== "PLANNED" || trip.from < now
+
+/** The trips as they are once a draft is written. */
+export const tripsAfter = (plan: CarPlan, { put, cancel }: Draft): PlannedTrip[] => [
+  ...plan.trips.filter(({ id }) => !cancel.includes(id) && !put.some((trip) => trip.id === id)),
+  ...put,
+]
+
+/** Differs whenever something has changed that a draft depends on. */
+export const planSeen = ({ trips, requests, holds }: CarPlan): string =>
+  fingerprint(
+    JSON.stringify([
+      trips.map(({ id, revision }) => [id, revision]),
+      requests.map(({ id, revision }) => [id, revision]),
+      holds.map(({ causeId, from, to }) => [causeId, from, to]),
+    ]),
+  )
