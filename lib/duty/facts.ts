@@ -13,7 +13,12 @@ const reads = { DutyShift: "all", DutyMember: "all", DutyLeave: "all" } as const
 export type DutyRows = RowsRead<Source, typeof reads>
 
 /** The shifts that people of this roster keep in other events, and since when each has had their role in any event. */
-export type DutyElsewhere = { readonly shifts: readonly Shift[]; readonly since: ReadonlyMap<string, Date | null> }
+export type DutyElsewhere = {
+  readonly shifts: readonly Shift[]
+  readonly since: ReadonlyMap<string, Date | null>
+  /** For those who have left all bodies of the directory since they were put on this list: the time after their last day. */
+  readonly gone: DutyFacts["leave"]
+}
 
 function facts(
   rows: DutyRows,
@@ -37,7 +42,7 @@ function facts(
       shifts,
       elsewhere: elsewhere?.shifts ?? [],
       members,
-      leave: leaveFromDuty(leave, [...ids], event, presence),
+      leave: [...leaveFromDuty(leave, [...ids], event, presence), ...(elsewhere?.gone ?? [])],
       restMinutes: event.settings.limits.dutyRestHours * 60,
     },
   }

@@ -2,7 +2,10 @@ import { eventOrOfficeFor } from "@/lib/events/queries/access"
 import type { EventHead } from "@/lib/events/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { toMinutes } from "@/lib/kernel/interval"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { instantOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
@@ -62,8 +65,24 @@ export async function dutyFactsOf(event: EventHead, tx: Tx = db()): Promise<Duty
       const since = elsewhere.since.get(id)
       return { id, role: roleOf(role), since: since ? toMinutes(since) : null }
     }),
-    leave: leaveFromDuty(leave, ids, event, presence),
+    leave: [...leaveFromDuty(leave, ids, event, presence), ...elsewhere.gone],
   }
+}
+
+/** No roster is made further ahead (days). */
+const FOR_GOOD = 3660
+
+async function goneFromDirectory(tx: Tx, event: EventHead): Promise<DutyFacts["leave"]> {
+  const rows = await tx.$queryRaw<{ participationId: string; lastDay: string }[]>`
+    SELECT own.id AS "participationId", max(member."untilDay") AS "lastDay"
+    FROM "DutyMember" pool JOIN "Participation" own ON own.id = pool."participationId" JOIN "BodyMember" member USING ("personId")
+    WHERE own."eventId" = ${event.id} GROUP BY own.id
+    HAVING every(member."untilDay" IS NOT NULL) AND max(member."untilDay") >= to_char(own."createdAt" - interval '1 day', 'YYYY-MM-DD')
+    ORDER BY own.id`
+  return rows.map(({ participationId, lastDay }) => {
+    const from = toMinutes(instantOf(dayAfter(lastDay, 1), "00:00", event.zone) ?? new Date(lastDay))
+    return { id: null, participationId, from, to: from + FOR_GOOD * DAY }
+  })
 }
 
 async function dutyElsewhere(tx: Tx, event: EventHead): Promise<DutyElsewhere> {
@@ -79,6 +98,7 @@ async function dutyElsewhere(tx: Tx, event: EventHead): Promise<DutyElsewhere> {
   return {
     shifts: others.map((shift) => ({ ...shift, note: "", holderId: ownIds.get(shift.holderId ?? "") ?? null })),
     since: new Map(places.map(({ ownId, since }) => [ownId, since])),
+    gone: await goneFromDirectory(tx, event),
   }
 }
 

@@ -1,5 +1,5 @@
 import { numberOf } from "@/lib/kernel/chinese-number"
-import type { EventDetails, EventSettings } from "../schema"
+import { type EventDetails, type EventSettings, eventSettings } from "../schema"
 
 const NUMERAL = "[\\d一二三四五六七八九十]{1,3}"
 const TERM = new RegExp(`${NUMERAL}(?=\\s*届)`)
@@ -46,4 +46,10 @@ export function nextSettings(settings: EventSettings, title: string): EventSetti
     sessionOfTerm: session,
     sessionsInTerm: Math.max(session, settings.sessionsInTerm),
   }
+}
+
+/** The settings with which an event of this title begins. A session of a congress is called a month ahead. */
+export function usualSettings(title: string): EventSettings {
+  const isSession = /人民代表大会|人大|congress/i.test(title) && sessionIn(title) !== null
+  return eventSettings.parse(isSession ? { limits: { noticeMonths: 1 } } : {})
 }

@@ -68,7 +68,9 @@ export async function letterDocx(paper: LetterPaper): Promise<Uint8Array> {
     }),
     line(paper.date, { alignment: "right", indent: { right: 4 * EM } }),
     line(paper.contact && `（${paper.contact}）`, indented),
-    ...[paper.copiesTo && `抄送：${paper.copiesTo}。`, full && `${paper.issuer}\t${paper.date}印发`].flatMap((words) =>
+  ]
+  const imprint = [paper.copiesTo && `抄送：${paper.copiesTo}。`, full && `${paper.issuer}\t${paper.date}印发`].flatMap(
+    (words) =>
       words
         ? line(
             words,
@@ -79,8 +81,7 @@ export async function letterDocx(paper: LetterPaper): Promise<Uint8Array> {
             { size: 28 },
           )
         : [],
-    ),
-  ]
+  )
   const tables = paper.tables.map(({ title, columns, rows, foot, landscape }, at) => {
     const unit = (landscape ? 13_700 : 8840) / columns.reduce((sum, { width }) => sum + width, 0)
     const row = (cells: string[], nth: number) =>
@@ -118,7 +119,7 @@ export async function letterDocx(paper: LetterPaper): Promise<Uint8Array> {
       ],
     })
   const sections = [{ landscape: false, children: text }, ...tables].map(({ landscape, children }, at) => ({
-    children,
+    children: at === tables.length ? [...children, ...imprint] : children,
     footers: { default: foot("right"), even: foot("left") },
     properties: {
       titlePage: at === 0 && !full,

@@ -1,6 +1,6 @@
 import { eventFor } from "@/lib/events/queries/access"
-import { sessionIn } from "@/lib/events/rules/next-session"
-import { type EventDetails, type EventSettings, eventSettings } from "@/lib/events/schema"
+import { sessionIn, usualSettings } from "@/lib/events/rules/next-session"
+import type { EventDetails, EventSettings } from "@/lib/events/schema"
 import { createEvent } from "@/lib/events/store/create"
 import { updateSettings } from "@/lib/events/store/update"
 import type { Actor } from "@/lib/kernel/actor"
@@ -18,7 +18,7 @@ const withOrdinal = (settings: EventSettings, { term, sessionOfTerm }: Ordinal):
 
 /** Creates an event whose term and ordinal are read from its name. Refusals: those of createEvent. */
 export function createSession(actor: Actor, details: EventDetails): Promise<Outcome<{ eventId: string }>> {
-  const usual = eventSettings.parse({})
+  const usual = usualSettings(details.title)
   return createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
 }
 

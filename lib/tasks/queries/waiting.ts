@@ -2,6 +2,7 @@ import { eventIn } from "@/lib/events/queries/current"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { daysLater } from "@/lib/kernel/zoned"
+import { meetingStates } from "@/lib/meeting-state/queries"
 import type { Waiting, WaitingItem } from "@/lib/nouns/schema/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -13,20 +14,34 @@ import { STILL_TO_DO } from "./tasks"
 const DAYS_AHEAD = 3
 const NAMED = 3
 
-/** The user's own tasks that are due soon, and those that they have yet to accept. */
+/** The user's own tasks that are due soon, and those that they have yet to accept. Of a closed meeting, only what follows it. */
 export const waiting: Waiting = async ({ actor, now, locale, zone, personId, events }) => {
   if (personId === null || events.size === 0 || !mayReadTasks(actor)) return []
   const soon = daysLater(now, DAYS_AHEAD, zone)
-  const tasks = await db().task.findMany({
+  const undone = await db().task.findMany({
     where: {
       ...STILL_TO_DO,
       eventId: { in: [...events.keys()] },
       owner: { personId },
       OR: [{ status: "OPEN" }, { dueAt: { lte: soon } }],
     },
-    select: { id: true, eventId: true, title: true, standard: true, status: true, dueAt: true },
+    select: {
+      id: true,
+      eventId: true,
+      meetingId: true,
+      stage: true,
+      title: true,
+      standard: true,
+      status: true,
+      dueAt: true,
+    },
     orderBy: [{ dueAt: "asc" }, { id: "asc" }],
   })
+  if (undone.length === 0) return []
+  const stateOf = await meetingStates({ meetingIds: undone.flatMap(({ meetingId }) => meetingId ?? []) })
+  const tasks = undone.filter(
+    ({ stage, meetingId }) => stage === "after" || stateOf(meetingId ?? "").phase !== "closed",
+  )
   const t = wordsFor(locale, "tasks")
   const common = { kind: t("waiting.kind"), href: "/my-tasks", marks: "myTasks" }
   const due = tasks

@@ -2,35 +2,33 @@ import { execFileSync } from "node:child_process"
 import { expect, test } from "vitest"
 import { titleLines } from "@/lib/letters/rules/paper"
 import type { LetterPaper } from "@/lib/letters/schema/paper"
+import { letterDocx } from "@/lib/letters/templates/docx"
 import { renderPdf } from "@/lib/platform/typst"
+import { openZip } from "@/lib/platform/xlsx/zip"
 import { isInstalled } from "@/tests/support/installed"
 import { collisions, textOf } from "@/tests/support/pdf-text"
 
 const MM = 25.4 / 72
-const pdfOf = (more: Partial<LetterPaper>, lines = 60) =>
-  renderPdf(
-    "letter",
-    {
-      format: "full",
-      issuer: "云溪县人大常委会办公室",
-      addressees: "各位代表",
-      contact: "联系人：周海燕",
-      copiesTo: "县政府办公室",
-      sealed: true,
-      number: "云人常办〔2027〕1号",
-      signedBy: "王建国",
-      date: "2027年1月5日",
-      title: ["关于召开会议的通知"],
-      tables: [],
-      files: [],
-      body: [
-        { level: 0, text: "議".repeat(28 * lines - 2) },
-        { level: 0, text: "特此通知。" },
-      ],
-      ...more,
-    } satisfies LetterPaper,
-    { tags: false },
-  )
+const paperOf = (more: Partial<LetterPaper>, lines = 60): LetterPaper => ({
+  format: "full",
+  issuer: "云溪县人大常委会办公室",
+  addressees: "各位代表",
+  contact: "联系人：周海燕",
+  copiesTo: "县政府办公室",
+  sealed: true,
+  number: "云人常办〔2027〕1号",
+  signedBy: "王建国",
+  date: "2027年1月5日",
+  title: ["关于召开会议的通知"],
+  tables: [],
+  files: [],
+  body: [
+    { level: 0, text: "議".repeat(28 * lines - 2) },
+    { level: 0, text: "特此通知。" },
+  ],
+  ...more,
+})
+const pdfOf = (more: Partial<LetterPaper>, lines = 60) => renderPdf("letter", paperOf(more, lines), { tags: false })
 
 /** The bands of ink of a page from the top down, in millimetres. */
 function inkOf(pdf: Uint8Array, page: number) {
@@ -134,4 +132,12 @@ test("breaks a title between its words", () => {
     "关于召开云溪县第十九届",
     "人民代表大会第二次会议的通知",
   ])
+})
+
+test("in the editable document too, the 版记 ends the last page, after the annexes", async () => {
+  const tables = [
+    { title: "日程", landscape: false, columns: [{ header: "会议", width: 1 }], rows: [["开幕会"]], foot: "" },
+  ]
+  const xml = openZip(await letterDocx(paperOf({ tables }, 2))).read("word/document.xml") ?? ""
+  expect(xml.match(/开幕会|抄送|印发/g)).toEqual(["开幕会", "抄送", "印发"])
 })

@@ -150,3 +150,14 @@ test("an event starts a plan of the office, whose owners are told wherever they 
   accepted(await addUsualPlans(organiser, { eventId, ownerId: null, backupId: null, phone: "" }, when))
   expect((await troubleFor(clerk, eventId, EVE))?.officePlans).toEqual([])
 })
+
+test("whoever has left all bodies of the directory gets no shift after their last day", async () => {
+  const { organiser, persons, ids, wish, bodyId } = await officeOnDuty()
+  const [gone = "", moved = ""] = persons.slice(-2)
+  await db().bodyMember.updateMany({ where: { personId: { in: [gone, moved] } }, data: { untilDay: "2028-02-03" } })
+  await db().bodyMember.create({ data: { bodyId, personId: moved, fromDay: "2028-02-04" } })
+  accepted(await makeOfficeRoster(organiser, wish, EVE))
+  const later = (personId: string) =>
+    db().dutyShift.count({ where: { holderId: ids[personId], endsAt: { gt: at("2028-02-04", "00:00") } } })
+  expect([await later(gone), (await later(moved)) > 0]).toEqual([0, true])
+})

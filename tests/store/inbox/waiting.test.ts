@@ -188,3 +188,17 @@ it("what the absence rules propose waits for those who run the event, until it i
   })
   expect(await codes(organiser)).toEqual([])
 })
+
+it("what had to be done for a meeting waits no longer once it is closed; what follows it does", async () => {
+  const { clerk, eventId, opening: meetingId } = session
+  const owner = await db().participation.findFirstOrThrow({ where: { eventId } })
+  await db().user.update({ where: { id: clerk.id }, data: { personId: owner.personId } })
+  await db().task.deleteMany({ where: { eventId } })
+  const task = { eventId, meetingId, kind: "OTHER", ownerId: owner.id, status: "ACCEPTED", dueAt: NOW } as const
+  await db().task.create({ data: { ...task, title: "摆桌牌" } })
+  await db().task.create({ data: { ...task, title: "收桌牌", stage: "after" } })
+  const titles = async () => (await items(clerk)).map(({ sentence }) => sentence)
+  expect(await titles()).toEqual(["摆桌牌", "收桌牌"])
+  await db().meetingState.create({ data: { eventId, meetingId, phase: "closed", since: NOW } })
+  expect(await titles()).toEqual(["收桌牌"])
+})

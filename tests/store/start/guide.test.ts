@@ -41,7 +41,11 @@ test("a list without heads, ranks or staff: each gap is named and settled, and i
     await createSession(actor, { title: "县十届人大三次会议", shortTitle: "", ...days }),
   )
   const guide = async () => must("guide", (await guideFor(actor, eventId)) ?? undefined)
-  expect((await guide()).event.settings).toMatchObject({ term: "第十届", sessionOfTerm: 3 })
+  expect((await guide()).event.settings).toMatchObject({
+    term: "第十届",
+    sessionOfTerm: 3,
+    limits: { noticeMonths: 1 },
+  })
 
   const book = await writeWorkbook([
     sheetOf("日程", ["名称", "地点", "人数"], ["预备会议", "机关", "40"]),

@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { importEventAsk } from "@/lib/event-file/schema/file"
 import { uploadEvent } from "@/lib/event-file/store/import"
+import { usualSettings } from "@/lib/events/rules/next-session"
 import { copyEventInput, eventDetails } from "@/lib/events/schema"
 import { copyEvent, createEvent } from "@/lib/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
@@ -11,7 +12,7 @@ import { runAside } from "@/lib/platform/aside"
 export const createEventAction = formAction(
   "event.create",
   eventDetails,
-  (actor, ask) => createEvent(actor, ask),
+  (actor, ask) => createEvent(actor, ask, usualSettings(ask.title)),
   refresh,
 )
 export const copyEventAction = formAction("event.copy", copyEventInput, copyEvent, refresh)
