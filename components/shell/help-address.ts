@@ -42,6 +42,8 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/attendance/**`]: "check-in",
   [`${EVENT}/absences/**`]: "check-in",
   [`${EVENT}/print`]: "printing",
+  [`${EVENT}/handbook`]: "handbook",
+  [`${EVENT}/coverage`]: "coverage",
   [`${EVENT}/tasks/**`]: "tasks",
   [`${EVENT}/readiness/**`]: "tasks",
   [`${EVENT}/command`]: "duty",

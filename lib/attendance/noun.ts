@@ -5,6 +5,7 @@ import { attendanceTables } from "./tables"
 
 export const attendance = {
   name: "attendance",
+  coverage: () => import("./queries/coverage"),
   meetingLines: () => import("./queries/meeting-lines"),
   tables: attendanceTables,
   personalCopy: () => import("./queries/personal-copy"),

@@ -6,6 +6,7 @@ import { documentTables } from "./tables"
 
 export const documents = {
   name: "documents",
+  coverage: () => import("./queries/coverage"),
   meetingLines: () => import("./queries/meeting-lines"),
   tables: documentTables,
   checks: [printChecks, paperChecks],

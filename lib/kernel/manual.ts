@@ -19,6 +19,8 @@ export const MANUAL_PAGES = [
   "check-in",
   "votes",
   "printing",
+  "handbook",
+  "coverage",
   "tasks",
   "duty",
   "undo",

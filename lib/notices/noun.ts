@@ -5,6 +5,7 @@ import { noticeTables } from "./tables"
 
 export const notices = {
   name: "notices",
+  coverage: () => import("./queries/coverage"),
   meetingLines: () => import("./queries/meeting-lines"),
   tables: noticeTables,
   personalCopy: () => import("./queries/personal-copy"),

@@ -17,6 +17,7 @@ import { documents } from "@/lib/documents/noun"
 import { duty } from "@/lib/duty/noun"
 import { events } from "@/lib/events/noun"
 import { findings } from "@/lib/findings/noun"
+import { handbook } from "@/lib/handbook/noun"
 import { holidays } from "@/lib/holidays/noun"
 import { incidents } from "@/lib/incidents/noun"
 import { invitations } from "@/lib/invitations/noun"
@@ -100,6 +101,7 @@ export const DECLARED = [
   // From here on, a noun may also ask this list.
   readiness,
   commandBoard,
+  handbook,
   publishing,
   smallMeetings,
   start,

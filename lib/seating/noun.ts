@@ -5,6 +5,7 @@ import { seatingTables } from "./tables"
 
 export const seating = {
   name: "seating",
+  coverage: () => import("./store/coverage"),
   meetingLines: () => import("./queries/meeting-lines"),
   tables: seatingTables,
   personalCopy: () => import("./queries/personal-copy"),

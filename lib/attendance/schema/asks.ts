@@ -91,6 +91,8 @@ export const attendancePaperAsk = z.object({
   eventId: z.string(),
   paper: z.enum(["count", "statistics", "reconciliation", "badges"]),
   meeting: z.string().default(""),
+  /** The participation id of the one person whose badge is wanted; "" for everybody. */
+  person: z.string().default(""),
   /** Of the head count. */
   number: z.coerce.number().int().min(0).max(1e6).default(0),
   format: reportFormat,

@@ -22,11 +22,12 @@ import type { attendancePaperAsk } from "../schema/asks"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
-/** Badges with the check-in code of everybody in the event. Only for those who may issue links; missing ones are made. */
-async function printBadges(actor: UserActor, eventId: string, when: PrintMoment): Printed {
+/** Badges with the check-in code of everybody in the event, or of one person. Only for those who may issue links; missing ones are made. */
+async function printBadges(actor: UserActor, eventId: string, only: string, when: PrintMoment): Printed {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
-  const people = await groupedPeople(eventId)
+  const people = (await groupedPeople(eventId)).filter(({ id }) => !only || id === only)
+  if (people.length === 0) return refuse({ code: "nothing_to_print" })
   const ids = people.map(({ id }) => id)
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links
@@ -60,10 +61,10 @@ async function printBadges(actor: UserActor, eventId: string, when: PrintMoment)
 /** A paper of the register. Refusals: no_such_event, nothing_to_print, and those of `handOutReport`. */
 export async function printAttendance(
   actor: UserActor,
-  { eventId, meeting, paper, number, format }: z.output<typeof attendancePaperAsk>,
+  { eventId, meeting, paper, person, number, format }: z.output<typeof attendancePaperAsk>,
   when: PrintMoment,
 ): Printed {
-  if (paper === "badges") return printBadges(actor, eventId, when)
+  if (paper === "badges") return printBadges(actor, eventId, person, when)
   const ask = { eventId, meetingId: meeting }
   const book = await bookFor(actor, ask, when.now)
   if (!book) return refuse({ code: "no_such_event" })

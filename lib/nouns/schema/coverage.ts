@@ -30,6 +30,10 @@ export type Filling = {
   readonly because?: Worded
   /** What it adds to the event's costs. */
   readonly fen?: number
+  /** For a column without `fill`: the address of the file that fills the hole once it is printed. */
+  readonly paper?: string
+  /** For a column without `fill` or a paper: the address of the page on which it is done. */
+  readonly href?: string
 }
 
 /** A column, read for all people at once. Ids are participation ids. */

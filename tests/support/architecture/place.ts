@@ -35,6 +35,7 @@ const ACROSS = [
   "inbox",
   "today",
   "meeting-page",
+  "coverage",
   "jobs",
 ]
 

@@ -1,0 +1,9 @@
+"use server"
+import { refresh } from "next/cache"
+import { fillAsk } from "@/lib/coverage/schema"
+import { fillHoles, releaseLeftBehind } from "@/lib/coverage/store"
+import { oneEventInput } from "@/lib/events/schema"
+import { timedAction } from "@/lib/platform/action"
+
+export const fillHolesAction = timedAction("coverage.fill", fillAsk, fillHoles, refresh)
+export const releaseLeftBehindAction = timedAction("coverage.release", oneEventInput, releaseLeftBehind, refresh)

@@ -1,0 +1,8 @@
+import type { Noun } from "@/lib/nouns/schema"
+import { handbookTables } from "./tables"
+
+export const handbook = {
+  name: "handbook",
+  tables: handbookTables,
+  onChange: () => import("./queries/on-change"),
+} satisfies Noun
