@@ -116,7 +116,8 @@ class Flow {
         const ruled = header.height > 0 ? band : 0
         return this.rows(own, columns, x, this.rows([header], columns, x, top, ruled, "bold"), ruled)
       })
-      for (const { key } of bands.flat()) this.pageOfRow.set(`${partKey} ${key}`, this.page.number)
+      for (const key of bands.flat().map((row) => `${partKey} ${row.key}`))
+        if (!this.pageOfRow.has(key)) this.pageOfRow.set(key, this.page.number)
       next += bands.flat().length
       this.line = next < rows.length ? AREA.lines : Math.max(...ends) + 1
     }

@@ -41,7 +41,7 @@ function seating(event: EventHead, situation: SeatingSituation, id: string) {
   const to = best?.cards.find(({ participationId }) => participationId === id)?.to
   const seat = hall.geometry.seats.find((candidate) => candidate.id === to)
   if (!best || !seat || sharedChange(plan, hall.geometry, best.cards, new Set())) return null
-  const ask = { eventId: event.id, planId: plan.id, change, method: "recommended", shown: best.cards } as const
+  const ask = { eventId: event.id, planId: plan.id, change, method: "recommended" as const, shown: [...best.cards] }
   return { ask, title: meeting.title, seat: seatValues(seatName(seat)), moved: best.cards.length - 1 }
 }
 

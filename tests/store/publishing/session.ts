@@ -132,7 +132,7 @@ export async function smallSession(tag = ""): Promise<SmallSession> {
   }
 }
 
-async function addPerson(
+export async function addPerson(
   eventId: string,
   name: string,
   groupId: string | null,

@@ -1,5 +1,6 @@
 import { accountInputs } from "./inputs-accounts"
 import { commandInputs } from "./inputs-command"
+import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
 import { directoryInputs } from "./inputs-directory"
 import { meetingInputs } from "./inputs-meetings"
@@ -43,5 +44,6 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...readinessInputs,
   ...startInputs,
   ...commandInputs,
+  ...coverageInputs,
   ...noticeInputs,
 }

@@ -11,6 +11,7 @@ import { MOST_AT_ONCE } from "@/lib/conflicts/rules/crowds"
 import { MOST_PICKED } from "@/lib/directory/schema/asks"
 import { MOST_SHIFTS } from "@/lib/duty/store/write"
 import { COMMAND_LIMITS, PAGE_LIMITS } from "@/lib/event-file/rules/bulk"
+import { KEPT_PRINTS, MOST_NOTES as MOST_HANDBOOK_NOTES } from "@/lib/handbook/schema"
 import { LONGEST_NOTICE } from "@/lib/holidays/schema"
 import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib/incidents/store/log"
 import { MOST_NOTES, MOST_PLANS } from "@/lib/incidents/store/plans"
@@ -134,6 +135,10 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "Tasks", rows: n`${MOST_TASKS} in an event` },
     { input: "Letters", rows: n`${MOST_LETTERS} in an event` },
     { input: "Incidents", rows: n`${MOST_INCIDENTS} in an event, ${MOST_LINES} lines in each` },
+    {
+      input: "The handbook",
+      rows: n`${MOST_HANDBOOK_NOTES} characters of notes; the last ${KEPT_PRINTS} prints of an edition`,
+    },
     { input: "Contingency plans", rows: n`${MOST_PLANS}, with ${MOST_NOTES} comments each` },
     { input: "A duty roster", rows: n`${MOST_SHIFTS} shifts; in the office's roster, only those to come count` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },

@@ -80,6 +80,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
     search: "?paper=breakdown&format=xlsx",
   },
   "GET /api/events/[eventId]/documents/readiness": { stranger: 401, params: { eventId }, search: "?format=xlsx" },
+  "GET /api/events/[eventId]/documents/handbook": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/event-file": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/files/[fileId]": { stranger: 401, params: { eventId, fileId: "none" } },
   "GET /p/[link]/tasks": { stranger: 404, params: { link } },
