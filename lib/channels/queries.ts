@@ -43,14 +43,15 @@ export async function openChannels(tx: Tx = db()): Promise<OpenChannels> {
   return open
 }
 
-/** These people with the channels by which they are reached, in the order of the list. Callers check permissions. */
+/** These people with the channels by which they are reached, in the order of the list, without those who have died. Callers check permissions. */
 export async function routedPeople(tx: Tx, eventId: string, ids: readonly string[]) {
   const open = await openChannels(tx)
   const rows = await tx.$queryRaw<
     { id: string; name: string; email: string; phone: string; channels: string[] | null }[]
   >`
     SELECT place.id, name, email, phone, channels FROM "Participation" place JOIN "Person" person ON person.id = "personId"
-    LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids}) ORDER BY "listNumber", place.id`
+    LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids})
+      AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
   return {
     open,
     people: rows.map(({ channels, ...person }) => ({

@@ -48,6 +48,15 @@ export const directoryTables = {
       ignoresChange: "It records what has happened, which no later change alters.",
     },
   ),
+  Death: localTable(
+    { personId: of("Person"), day: day(calendarDay) },
+    {
+      belongsTo: "office",
+      key: ["personId"],
+      internal: "ended",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
   StandingLink: localTable(
     { id, personId: cascading(perhaps("Person")), unitId: cascading(perhaps("Unit")) },
     {

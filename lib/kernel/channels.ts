@@ -75,6 +75,7 @@ export const FAILURE_CAUSES = [
   "field_missing",
   "unsure",
   "stopped",
+  "died",
   "switched_off",
   "address",
   "content",

@@ -23,6 +23,8 @@ export const MANUAL_PAGES = [
   "coverage",
   "tasks",
   "duty",
+  "veterans",
+  "rounds",
   "undo",
   "settings",
 ] as const

@@ -7,6 +7,8 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import { ownRounds } from "@/lib/veterans/queries/own"
+import { OwnRoundCards } from "./own-rounds"
 
 type LinkedEvent = Awaited<ReturnType<typeof eventsOfLink>>[number]
 
@@ -49,6 +51,7 @@ async function standingPage(token: string): Promise<Response> {
           {wordsFor(locale, "duty")("mine")}
         </a>
       ) : null}
+      <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
       {coming.length === 0 ? <p className="m-0">{t("page.nothing")}</p> : null}
       <EventList token={token} title={t("page.coming")} events={coming} />
       {events.some(({ participationId }) => !participationId) ? (

@@ -33,6 +33,7 @@ export async function bodyFor(actor: Actor, bodyId: string, tx: Tx = db()): Prom
 export const holdsOn = (day: string): Prisma.BodyMemberWhereInput => ({
   fromDay: { lte: day },
   OR: [{ untilDay: null }, { untilDay: { gte: day } }],
+  NOT: { person: { death: { day: { lte: day } } } },
 })
 
 /** Memberships by rank, and then in the order in which they were entered. Callers check the right. */

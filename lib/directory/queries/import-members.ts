@@ -29,7 +29,7 @@ export type MembersFile = { bodyId: string; fromDay: string; file: SpreadsheetFi
 export type MembersPreview = ImportPreview & { missing: string[] }
 
 /** A body's members who have not left, as the import of people reads a list. */
-async function situationOfBody(
+export async function situationOfBody(
   tx: Tx,
   actor: Actor,
   bodyId: string,

@@ -131,12 +131,13 @@ export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof 
     return accept(null)
   })
 
-/** Deletes a body that has held no meeting, and those of its members whom nothing else needs. Refuses body_has_meetings. */
+/** Deletes a body that has held no meeting, and those of its members whom nothing else needs. Refusals: body_has_meetings, roll_has_rounds. */
 export const deleteBody = (actor: Actor, { bodyId }: z.output<typeof oneBodyAsk>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
     if ((await tx.event.count({ where: { bodyId } })) > 0) return refuse({ code: "body_has_meetings" })
+    if ((await tx.round.count({ where: { roll: { bodyId } } })) > 0) return refuse({ code: "roll_has_rounds" })
     const members = await tx.bodyMember.findMany({ where: { bodyId }, select: { personId: true } })
     await tx.body.delete({ where: { id: bodyId } })
     await deleteUnusedPersons(

@@ -17,7 +17,12 @@ import { writeDetails } from "./people"
 
 export type MembersImported = { created: number; updated: number; unchanged: number; errors: number }
 
-async function writeUpdates(tx: Tx, actor: Actor, body: BodyHead, { update }: ImportPlan): Promise<Outcome<null>> {
+export async function writeUpdates(
+  tx: Tx,
+  actor: Actor,
+  body: BodyHead,
+  { update }: ImportPlan,
+): Promise<Outcome<null>> {
   const members = new Map((await memberRows(tx, { bodyId: body.id })).map((member) => [member.id, member]))
   for (const { row, person, changes } of update) {
     const own = PERSON_FIELDS.filter((field) => changes.some((change) => change.field === field))

@@ -1,6 +1,7 @@
 import QRCode from "qrcode"
 import { linkTokensFor } from "@/lib/accounts/store/links"
 import { recordHandOut } from "@/lib/audit/store"
+import { deadAmong } from "@/lib/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -30,7 +31,8 @@ export async function handOutLinks(
   const receipts = access && (await receiptsFor(actor, eventId, notice || null))
   if (!access || !receipts) return refuse({ code: "no_such_event" })
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
-  const wanted = receipts.filter(({ reach }) => who === "all" || reach === "none")
+  const dead = await deadAmong(receipts.map((row) => row.participationId))
+  const wanted = receipts.filter((row) => (who === "all" || row.reach === "none") && !dead.has(row.participationId))
   const ids = wanted.map((row) => row.participationId)
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links

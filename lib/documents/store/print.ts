@@ -1,6 +1,7 @@
 import QRCode from "qrcode"
 import { linkTokensFor } from "@/lib/accounts/store/links"
 import { handOutRecord, recordHandOut, writeAudit } from "@/lib/audit/store"
+import { deadBefore } from "@/lib/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/events/policy"
 import { isSmallMeeting } from "@/lib/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -23,6 +24,7 @@ import { contentsOf } from "../rules/printed/contents"
 import { peopleOn } from "../rules/printed/people-on"
 import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-cards"
 import { translateCards } from "../rules/printed/worded"
+import { withoutPeople } from "../rules/without-people"
 import { type DocumentAsk, hasFormat } from "../schema"
 import type { CardFact, StaleCards } from "../schema/cards"
 import { makeFile } from "./make-file"
@@ -86,7 +88,8 @@ export async function prepare(
   if (!found.ok) return found
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
   if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
-  const paper = paperOf(found.value, actor, when)
+  const dead = await deadBefore(found.value.plan.people.map(({ id }) => id))
+  const paper = paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when)
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
   if (!codes.ok) return codes

@@ -1,7 +1,9 @@
 import { recordHandOut } from "@/lib/audit/store"
+import { deadBefore } from "@/lib/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/events/policy"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import { type Locale, languageOf } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -25,7 +27,7 @@ type Given = {
   readonly onceMade?: () => Promise<unknown>
 }
 
-/** Makes the file of a report and records who took it. Refuses `no_files`; callers check who may see its contents. */
+/** Makes the file of a report and records who took it. Its head says who of its people has died. Refuses `no_files`; callers check who may see its contents. */
 export async function handOutReport(
   actor: Actor,
   event: Pick<EventHead, "id" | "zone">,
@@ -34,7 +36,9 @@ export async function handOutReport(
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
   const t = wordsFor(locale, "documents")
-  const { title, subtitle, mark = "" } = report
+  const { title, mark = "" } = report
+  const names = listed([...(await deadBefore(people)).values()], locale)
+  const subtitle = [report.subtitle, names && t("namesDead", { names })].filter(Boolean).join(" · ")
   const printed = t("printed", { time: momentLabel(now, event.zone, locale) })
   const head: DocumentHead = {
     lang: languageOf(locale),

@@ -40,7 +40,7 @@ export type NoticeCopy = {
 export type SentNotice = { noticeId: string; recipients: number; mails: number }
 
 /**
- * Creates a notice with one copy per person (people no longer in the event are skipped) and adds messages for those whom
+ * Creates a notice with one copy per person (people who have left the event or died are skipped) and adds messages for those whom
  * a channel reaches to the outbox, each in the recipient's language, in the caller's transaction. Somebody who has answered for the same event or
  * meeting before is told, and not asked again.
  */
@@ -58,7 +58,8 @@ export async function createNotice(
   const recipients = await tx.$executeRaw`
     INSERT INTO "NoticeRecipient" (id, "noticeId", "participationId", changes) SELECT id, ${notice.id}, "participationId", changes
     FROM json_populate_recordset(NULL::"NoticeRecipient", ${JSON.stringify(rows)}::json)
-    WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId") = ${event.id}`
+    WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId"
+      AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = place."personId")) = ${event.id}`
   const byPerson = new Map(copies.map((copy) => [copy.participationId, copy]))
   const answered = wantsAnswer
     ? await whoHasAnswered(tx, event.id, notice.id, asksAbout === "MEETING" ? meetingId : null)

@@ -1,5 +1,6 @@
 import { addMinutes, max } from "date-fns"
 import { linkPathsNow } from "@/lib/accounts/store/link-rows"
+import { deadAmong } from "@/lib/directory/queries/deaths"
 import { standingPathsOf } from "@/lib/directory/queries/standing-links"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { limitsOf } from "@/lib/kernel/channel-limits"
@@ -43,7 +44,7 @@ async function putBack(rows: readonly TakenMessage[], nextTryAt: Date, reason?: 
  * Sends all due messages of a channel that its limits allow. Two processes never take the same row. A message whose fate is unknown
  * is repeated only where the other side recognises a repeat. Temporary failures are retried (rules/retry.ts); what fails goes on by
  * the person's next channel. A channel that takes nothing ends the round, and costs no message one of its attempts.
- * `clock` is read anew for every message, because a round can take long.
+ * Nothing leaves for somebody who has died since it was written. `clock` is read anew for every message, because a round can take long.
  */
 export async function drainOutbox(
   clock: () => Date,
@@ -61,12 +62,19 @@ export async function drainOutbox(
     const payloads = batch.map(({ payload }) => mailPayload.safeParse(payload).data)
     const paths = await linkPathsNow(payloads.flatMap((payload) => payload?.pageOf ?? []))
     const standing = await standingPathsOf([...paths.keys()])
+    const dead = await deadAmong(payloads.flatMap((payload) => payload?.pageOf ?? []))
     for (const [index, row] of batch.entries()) {
       if (clock() >= addMinutes(taken, LOCK_MINUTES - SPARE_MINUTES)) {
         await putBack(batch.slice(index), clock())
         break
       }
       const payload = payloads[index]
+      if (dead.has(payload?.pageOf ?? "")) {
+        await db().outboxMessage.updateMany({ where: { id: row.id }, data: { fallback: [], takenAt: null } })
+        await giveUp(Prisma.sql`id = ${row.id} AND "sentAt" IS NULL`, "died", clock())
+        drained.failed += 1
+        continue
+      }
       const hold = payload && (await heldUntil(channel, limits, row, payload, clock()))
       if (hold && !(hold.forHours && row.fallback.length > 0)) {
         await putBack([row], hold.until, hold.forHours ? "person_limit" : undefined)

@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/audit/store"
 import { answersFor, personFor } from "@/lib/directory/queries/person"
 import { forgetUnusedUnit } from "@/lib/directory/store/unused"
+import { OFFICE_ID } from "@/lib/events/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -100,10 +101,12 @@ async function erase(
   const eventIds = [...new Set(person.participations.map((place) => place.eventId))]
   const copies = await handOutsAbout(participationIds, tx)
   const { who, details } = await tracesOf(tx, person)
-  await eraseFromRecords(tx, eventIds, who)
+  // The office's own tasks name people who are on no list of it.
+  const searched = [...new Set([...eventIds, OFFICE_ID])]
+  await eraseFromRecords(tx, searched, who)
   await forgetPerson(tx, person.personId)
-  await eraseSteps(tx, eventIds, who, [...who.ids, ...details])
-  await eraseFromAudit(tx, eventIds, who, details)
+  await eraseSteps(tx, searched, who, [...who.ids, ...details])
+  await eraseFromAudit(tx, searched, who, details)
   await eraseMessages(tx, participationIds, details)
   await eraseLookups(tx, details)
   await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })

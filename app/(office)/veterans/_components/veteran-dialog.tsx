@@ -1,0 +1,75 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { fieldOf, SEXES } from "@/lib/people/schema/fields"
+import { STANDINGS, TEXT_LIMITS, type Veteran } from "@/lib/veterans/schema/veteran"
+import { saveVeteranAction } from "../actions"
+import { PlaceList } from "./parts"
+
+/** Enters a veteran, or changes one. */
+export function VeteranDialog({ veteran, places }: { veteran?: Veteran; places: readonly string[] }) {
+  const t = useTranslations("veterans")
+  const people = useTranslations("people")
+  const directory = useTranslations("directory")
+  const own = (field: "name" | "phone" | "post") => ({
+    name: field,
+    label: t(`fields.${field}`),
+    defaultValue: veteran?.[field],
+    maxLength: fieldOf(field).limit,
+    autoComplete: "off",
+  })
+  const kept = (field: keyof typeof TEXT_LIMITS) => ({
+    name: field,
+    label: t(`fields.${field}`),
+    defaultValue: veteran?.[field],
+    maxLength: TEXT_LIMITS[field],
+    autoComplete: "off",
+  })
+  return (
+    <FormDialog
+      wide
+      tone={veteran ? "primary" : "plain"}
+      label={t(veteran ? "roll.change" : "roll.add")}
+      submit={t("save")}
+      done={t("saved")}
+      action={saveVeteranAction}
+      fixed={{ personId: veteran?.personId, revision: veteran?.revision }}
+    >
+      <FieldGroup least={180}>
+        <TextField {...own("name")} required />
+        <SelectField name="standing" label={t("fields.standing")} defaultValue={veteran?.standing}>
+          {optionsFor(STANDINGS, (standing) => t(`standings.${standing}`))}
+        </SelectField>
+        <SelectField name="sex" label={t("fields.sex")} defaultValue={veteran?.sex ?? ""}>
+          <option value="">{directory("notStated")}</option>
+          {optionsFor(SEXES, (sex) => people(`sex.${sex}`))}
+        </SelectField>
+        <TextField {...own("phone")} type="tel" />
+        <TextField {...own("post")} />
+        <TextField
+          name="bornOn"
+          label={t("fields.bornOn")}
+          placeholder="1938-05"
+          defaultValue={veteran?.bornOn}
+          maxLength={20}
+        />
+      </FieldGroup>
+      <TextField {...kept("address")} />
+      <FieldGroup least={260}>
+        <TextField {...kept("area")} hint={t("hints.area")} list="veteran-areas" />
+        <TextField {...kept("spouse")} hint={t("hints.spouse")} />
+        <TextField {...kept("bring")} />
+        <TextField {...kept("papers")} />
+      </FieldGroup>
+      <PlaceList id="veteran-areas" places={places} />
+      <TextField {...kept("household")} hint={t("hints.household")} />
+      <TextAreaField {...kept("wishes")} rows={2} hint={t("hints.wishes")} />
+      <TextAreaField {...kept("remark")} rows={2} hint={t("hints.remark")} />
+      <CheckField name="ownWay" label={t("fields.ownWay")} defaultChecked={veteran?.ownWay} />
+      {veteran ? null : <CheckField name="namesake" label={directory("person.namesake")} />}
+    </FormDialog>
+  )
+}

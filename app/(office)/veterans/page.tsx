@@ -1,0 +1,137 @@
+import { getLocale, getTranslations } from "next-intl/server"
+import { PersonPicker } from "@/components/directory/person-picker"
+import { FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { LinkButton } from "@/components/ui/button"
+import { CheckField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { PageHead } from "@/components/ui/page-head"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { listed } from "@/lib/kernel/listed"
+import { maskedPhone } from "@/lib/people/rules/masked-phone"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { rollPage } from "@/lib/veterans/queries/pages"
+import { goneWords } from "@/lib/veterans/rules/words"
+import { rollView } from "@/lib/veterans/schema/veteran"
+import { addressWith, ListFoot, ListSearch, type SearchParams } from "../directory/_components/frame"
+import { NoRoll, SetUpRoll } from "./_components/no-roll"
+import { Aside, PaperLinks, VeteranLink } from "./_components/parts"
+import { VeteranDialog } from "./_components/veteran-dialog"
+import { addKnownVeteransAction, healthReadersAction } from "./actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("veterans"))("paper.roll") }
+}
+
+type Reader = { id: string; name: string; named: boolean }
+
+async function HealthReaders({ readers }: { readers: readonly Reader[] }) {
+  const t = await getTranslations("veterans")
+  const names = readers.filter(({ named }) => named).map(({ name }) => name)
+  return (
+    <div className="flex flex-wrap items-center gap-2">
+      {names.length > 0 ? t("health.seenBy", { names: listed(names, await getLocale()) }) : t("health.seenByNobody")}
+      <FormDialog
+        size="sm"
+        label={t("health.name")}
+        lead={t("health.nameLead")}
+        submit={t("save")}
+        done={t("saved")}
+        action={healthReadersAction}
+        fixed={{}}
+      >
+        <FieldGroup>
+          {readers.map(({ id, name, named }) => (
+            <CheckField key={id} name="userIds[]" value={id} label={name} defaultChecked={named} />
+          ))}
+        </FieldGroup>
+      </FormDialog>
+    </div>
+  )
+}
+
+export default async function RollPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  const view = rollView.parse(await searchParams)
+  const roll = await rollPage(actor, view, clock.now())
+  if (!roll) return <NoRoll actor={actor} />
+  const t = await getTranslations("veterans")
+  const { counts, today, body } = roll
+  const rows = roll.rows.map((veteran) => ({
+    key: veteran.personId,
+    cells: [
+      <div key="name">
+        <VeteranLink veteran={veteran} />{" "}
+        {veteran.standing === "spouse" ? <Badge tone="blue">{t("standings.spouse")}</Badge> : null}
+        <Aside>{goneWords(veteran, today, t) || veteran.post}</Aside>
+      </div>,
+      veteran.address || (
+        <Badge key="address" mark tone="amber">
+          {t("why.noAddress")}
+        </Badge>
+      ),
+      roll.masksPhones ? maskedPhone(veteran.phone) : veteran.phone,
+      veteran.spouse,
+      veteran.wishes,
+    ],
+  }))
+  const actions = (
+    <>
+      {counts.living > 0 ? <PaperLinks search="paper=roll" /> : null}
+      <FormDialog
+        label={t("roll.addKnown")}
+        submit={t("save")}
+        done={t("saved")}
+        action={addKnownVeteransAction}
+        fixed={{}}
+      >
+        <PersonPicker name="personIds" label={t("fields.name")} />
+      </FormDialog>
+      <VeteranDialog places={roll.places} />
+      <LinkButton tone="primary" href="/veterans/import">
+        {t("import.title")}
+      </LinkButton>
+    </>
+  )
+  return (
+    <>
+      <PageHead title={t("paper.roll")} lead={t("roll.lead", counts)} actions={actions} />
+      {counts.all === 0 ? (
+        <Panel>
+          <EmptyState title={t("roll.empty")}>{t("roll.emptyBody")}</EmptyState>
+        </Panel>
+      ) : (
+        <>
+          <ListSearch label={t("roll.search")} q={view.q} kept={view.former ? { former: view.former } : {}} />
+          <Panel
+            title={t(view.former ? "roll.former" : "roll.present")}
+            actions={
+              <LinkButton size="sm" tone="quiet" href={view.former ? "/veterans" : "/veterans?former=1"}>
+                {`${t(view.former ? "roll.present" : "roll.former")} ${view.former ? counts.living : counts.all - counts.living}`}
+              </LinkButton>
+            }
+          >
+            <PlainTable
+              label={t("paper.roll")}
+              columns={(["name", "address", "phone", "spouse", "wishes"] as const).map((field) => t(`fields.${field}`))}
+              rows={rows}
+              empty={t("roll.nobodyFound")}
+            />
+            <ListFoot list={roll} address={addressWith("/veterans", { q: view.q, former: view.former })} />
+          </Panel>
+        </>
+      )}
+      {roll.readers ? (
+        <div className="mt-3 flex flex-wrap items-center gap-2 text-ink-2 text-sm">
+          <HealthReaders readers={roll.readers} />
+          <LinkButton size="sm" tone="quiet" href={`/directory/bodies/${body.id}/settings`}>
+            {t("roll.keepers")}
+          </LinkButton>
+          {roll.hasRounds ? null : <SetUpRoll actor={actor} current={body.id} />}
+        </div>
+      ) : null}
+    </>
+  )
+}

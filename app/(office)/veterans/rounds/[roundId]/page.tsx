@@ -1,0 +1,168 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { classNames } from "@/components/ui/class-names"
+import { CheckField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Panel } from "@/components/ui/panel"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { roundPage } from "@/lib/veterans/queries/pages"
+import { daysWords } from "@/lib/veterans/rules/day-words"
+import { tallyOf } from "@/lib/veterans/rules/lines"
+import { isOnRoll } from "@/lib/veterans/rules/roll"
+import { stateWords } from "@/lib/veterans/rules/words"
+import { STOP_STATES } from "@/lib/veterans/schema/round"
+import { PaperLinks } from "../../_components/parts"
+import { DeleteRoundDialog, RoundDialog } from "../../_components/round-dialog"
+import { WishTable } from "../../_components/wish-table"
+import {
+  closeRoundAction,
+  pickRoundPeopleAction,
+  reopenRoundAction,
+  shareOutRoundAction,
+  undoRoundPlanAction,
+} from "../../actions"
+import { RoundNotes } from "./notes"
+import type { ShownRound } from "./shown"
+import { StopTables } from "./stop-tables"
+import { TeamsPanel } from "./teams-panel"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("veterans"))("parts.rounds") }
+}
+
+async function Count({ shown: { facts, lines } }: ShownRound) {
+  const t = await getTranslations("veterans")
+  const tally = tallyOf(lines)
+  return (
+    <dl
+      aria-label={t("round.count")}
+      className="m-0 grid grid-cols-5 rounded-lg border border-line bg-white py-3 text-center"
+    >
+      {(["roll", ...STOP_STATES] as const).map((state) => (
+        <div key={state} className={classNames("min-w-0", state === "missing" && tally.missing > 0 && "text-seal")}>
+          <dt className="text-sm">{state === "roll" ? t("round.roll") : stateWords(facts.round, state, t)}</dt>
+          <dd className="m-0 font-semibold text-2xl">{tally[state]}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+/** The buttons that plan an open round. */
+async function Planning({ shown: { facts, lines, mayUndo } }: ShownRound) {
+  const t = await getTranslations("veterans")
+  const { round, veterans, today } = facts
+  const roundId = round.id
+  const isPicked = new Set(lines.map(({ veteran }) => veteran.personId))
+  return (
+    <>
+      {round.scope === "picked" ? (
+        <FormDialog
+          wide
+          label={t("round.pick")}
+          submit={t("save")}
+          done={t("saved")}
+          action={pickRoundPeopleAction}
+          fixed={{ roundId }}
+        >
+          <FieldGroup least={220}>
+            {veterans
+              .filter((veteran) => isOnRoll(veteran, today))
+              .map(({ personId, name, address }) => {
+                const hasNamesake = veterans.some((other) => other.name === name && other.personId !== personId)
+                const label = hasNamesake ? `${name} · ${address}` : name
+                return (
+                  <CheckField
+                    key={personId}
+                    name="personIds[]"
+                    value={personId}
+                    label={label}
+                    defaultChecked={isPicked.has(personId)}
+                  />
+                )
+              })}
+          </FieldGroup>
+        </FormDialog>
+      ) : null}
+      {mayUndo ? (
+        <ActionButton label={t("plan.undo")} done={t("plan.undone")} action={undoRoundPlanAction} input={{ roundId }} />
+      ) : null}
+      <FormDialog
+        tone="primary"
+        label={t("plan.shareOut")}
+        lead={t("plan.lead", { checkUp: String(round.kind === "checkUp") })}
+        submit={t("plan.start")}
+        done={t("plan.done")}
+        action={shareOutRoundAction}
+        fixed={{ roundId }}
+      >
+        {lines.some(({ state }) => state === "arranged") ? <CheckField name="anew" label={t("plan.anew")} /> : null}
+      </FormDialog>
+    </>
+  )
+}
+
+export default async function RoundPage({ params }: { params: Promise<{ roundId: string }> }) {
+  const actor = await requireActor()
+  const { roundId } = await params
+  const shown = (await roundPage(actor, roundId, clock.now())) ?? notFound()
+  const t = await getTranslations("veterans")
+  const { round, today } = shown.facts
+  const { arranged } = tallyOf(shown.lines)
+  const lead = [
+    t(`kinds.${round.kind}`),
+    daysWords(round),
+    round.destination,
+    t(`repeats.${round.repeat}`),
+    shown.next && t("round.next", { days: daysWords(shown.next) }),
+    round.closed && t("round.isClosed"),
+  ]
+  const actions = round.closed ? (
+    <FormDialog
+      label={t("round.reopen")}
+      lead={t("round.reopenLead")}
+      submit={t("round.reopen")}
+      action={reopenRoundAction}
+      fixed={{ roundId }}
+    />
+  ) : (
+    <>
+      <RoundDialog round={round} places={shown.places} />
+      <FormDialog
+        label={t("round.close")}
+        lead={t("round.closeLead", { arranged })}
+        submit={t("round.close")}
+        action={closeRoundAction}
+        fixed={{ roundId }}
+      />
+      <Planning shown={shown} />
+    </>
+  )
+  return (
+    <>
+      <PageHead serif title={round.title} lead={lead.filter(Boolean).join(" · ")} actions={actions} />
+      <div className="flex flex-col gap-4">
+        <Count shown={shown} />
+        <RoundNotes shown={shown} />
+        <TeamsPanel shown={shown} actor={actor} />
+        <div className="flex flex-wrap gap-2">
+          {shown.lines.some(({ number }) => number > 0) ? (
+            <FileLink href={`/veterans/paper?paper=routes&round=${roundId}`}>{t("paper.printRoutes")}</FileLink>
+          ) : null}
+          <PaperLinks search={`paper=round&round=${roundId}`} />
+        </div>
+        <StopTables shown={shown} />
+        {shown.wishes.length > 0 ? (
+          <Panel title={t("parts.wishes")}>
+            <WishTable wishes={shown.wishes} today={today} />
+          </Panel>
+        ) : null}
+        <div>{round.closed ? null : <DeleteRoundDialog roundId={roundId} />}</div>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { clockText } from "@/lib/kernel/day-minutes"
+import { LONGEST_NOTE } from "@/lib/veterans/schema/phone"
+import type { Stop } from "@/lib/veterans/schema/round"
+import { TEXT_LIMITS } from "@/lib/veterans/schema/veteran"
+import { WishDialog } from "../../_components/wish-dialog"
+import { arrangeRoundStopAction, markRoundStopAction } from "../../actions"
+
+/** `firstDay`, `firstMinute`: what is proposed for a stop that has no day yet. */
+type Plan = {
+  roundId: string
+  checkUp: boolean
+  today: string
+  firstDay: string
+  firstMinute: number
+  teams: readonly { id: string; name: string; leader: { personId: string; name: string } | null }[]
+}
+
+/** Reports what came of a stop, moves it, and takes down a wish. */
+export function StopActions({ plan, name, stop }: { plan: Plan; name: string; stop: Stop }) {
+  const t = useTranslations("veterans")
+  const { roundId, teams, today } = plan
+  const { personId, result: was } = stop
+  const checkUp = String(plan.checkUp)
+  const key = { roundId, personId }
+  const isOpen = was === "" || was === "notMet"
+  return (
+    <div className="flex flex-wrap gap-1">
+      <ActionButton
+        size="sm"
+        label={isOpen ? t("stop.markVisited", { checkUp }) : t("stop.takeBack")}
+        about={name}
+        action={markRoundStopAction}
+        input={{ ...key, was, result: isOpen ? "visited" : "" }}
+      />
+      <FormDialog
+        size="sm"
+        label={t("stop.report")}
+        about={name}
+        submit={t("save")}
+        action={markRoundStopAction}
+        fixed={{ ...key, was }}
+      >
+        <SelectField name="result" label={t("stop.result")} defaultValue={was || "declined"}>
+          <option value="declined">{t("states.declined")}</option>
+          <option value="notMet">{t("why.notMet")}</option>
+          <option value="visited">{t("states.visited", { checkUp })}</option>
+          <option value="">{t("stop.noResult")}</option>
+        </SelectField>
+        <TextField
+          name="note"
+          label={t("stop.reason")}
+          hint={t("stop.reasonHint")}
+          defaultValue={stop.note}
+          maxLength={LONGEST_NOTE}
+        />
+      </FormDialog>
+      <FormDialog
+        size="sm"
+        label={t("stop.arrange")}
+        about={name}
+        submit={t("save")}
+        done={t("saved")}
+        action={arrangeRoundStopAction}
+        fixed={key}
+      >
+        <FieldGroup>
+          <SelectField name="teamId" label={t("team.title")} defaultValue={stop.teamId ?? teams[0]?.id}>
+            {namedOptions(teams)}
+            <option value="">{t("stop.noTeam")}</option>
+          </SelectField>
+          <TextField
+            name="day"
+            type="date"
+            label={t("stop.day")}
+            defaultValue={stop.day && (stop.day >= today || was === "visited") ? stop.day : plan.firstDay}
+          />
+          {plan.checkUp ? (
+            <TextField
+              name="time"
+              type="time"
+              label={t("stop.arrival")}
+              defaultValue={clockText(stop.minute ?? plan.firstMinute)}
+            />
+          ) : (
+            <TextField name="number" type="number" min={1} label={t("stop.number")} hint={t("stop.numberHint")} />
+          )}
+        </FieldGroup>
+        <TextField
+          name="address"
+          label={t("stop.address")}
+          hint={t("stop.addressHint")}
+          defaultValue={stop.address}
+          maxLength={TEXT_LIMITS.address}
+        />
+      </FormDialog>
+      <WishDialog
+        veteran={{ personId, name }}
+        today={today}
+        roundId={roundId}
+        owner={teams.find(({ id }) => id === stop.teamId)?.leader}
+      />
+    </div>
+  )
+}

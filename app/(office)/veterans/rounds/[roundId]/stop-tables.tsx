@@ -1,0 +1,119 @@
+import { getLocale, getTranslations } from "next-intl/server"
+import { Badge, type Tone } from "@/components/ui/badge"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { clockText } from "@/lib/kernel/day-minutes"
+import { dayWords, whenWords } from "@/lib/veterans/rules/day-words"
+import { apartFrom, type RoundLine, toursOf } from "@/lib/veterans/rules/lines"
+import { goneWords, rideWords, stateWords } from "@/lib/veterans/rules/words"
+import type { StopState } from "@/lib/veterans/schema/round"
+import { Aside, VeteranLink } from "../../_components/parts"
+import type { ShownRound } from "./shown"
+import { StopActions } from "./stop-actions"
+
+const TONES: Record<StopState, Tone> = { visited: "pine", arranged: "blue", declined: "neutral", missing: "seal" }
+
+type Props = ShownRound & { title: string; aside?: string; lines: readonly RoundLine[]; isTour?: boolean }
+
+async function StopTable({ shown: { facts, days }, title, aside, lines, isTour }: Props) {
+  const t = await getTranslations("veterans")
+  const locale = await getLocale()
+  if (lines.length === 0) return null
+  const { round, today } = facts
+  const checkUp = round.kind === "checkUp"
+  const teams = facts.teams.map(({ id, name, leader }) => ({
+    id,
+    name,
+    leader: leader && { personId: leader.personId, name: leader.name },
+  }))
+  // One object for all rows, so that the page carries it once.
+  const plan = { roundId: round.id, checkUp, today, teams, firstDay: days[0] ?? today, firstMinute: round.startMinute }
+  const rows = lines.map((line) => {
+    const { veteran, stop, state, why, minute, number } = line
+    const isLate = !checkUp && minute !== null && minute > round.endMinute && state === "arranged"
+    return {
+      key: veteran.personId,
+      cells: [
+        <div key="name" className="whitespace-nowrap">
+          {isTour ? <span className="mr-2 text-ink-2">{number}</span> : null}
+          <VeteranLink veteran={veteran} />
+          <Aside>{veteran.diedOn && goneWords(veteran, today, t)}</Aside>
+        </div>,
+        <div key="when">
+          {isTour && minute !== null ? clockText(minute) : whenWords(stop.day, minute, locale)}
+          <Aside>{isLate ? t("stop.afterHours") : isTour ? "" : line.team?.name}</Aside>
+        </div>,
+        <div key="address">
+          {line.address}
+          <Aside>{stop.address && t("stop.thisTimeOnly")}</Aside>
+        </div>,
+        ...(checkUp ? [<Aside key="ride">{rideWords(round, line, t).join("\n")}</Aside>] : []),
+        <div key="state">
+          <Badge mark tone={TONES[state]}>
+            {why ? t(`why.${why}`) : stateWords(round, state, t)}
+          </Badge>
+          <Aside>
+            {[stop.note, stop.resultBy && t("stop.by", { name: stop.resultBy })].filter(Boolean).join(" · ")}
+          </Aside>
+        </div>,
+        round.closed ? "" : <StopActions key="actions" plan={plan} name={veteran.name} stop={stop} />,
+      ],
+    }
+  })
+  const when = t(!isTour ? "stop.when" : checkUp ? "stop.arrival" : "stop.about")
+  const columns = [t("fields.name"), when, t("fields.address"), ...(checkUp ? [t("ride.title")] : []), t("stop.state")]
+  return (
+    <Panel title={title} aside={aside ?? t("paper.people", { count: lines.length })}>
+      <PlainTable label={title} columns={round.closed ? columns : [...columns, t("actions")]} rows={rows} />
+    </Panel>
+  )
+}
+
+/** Everybody of a round once: those who are missing first, then each team's days, then the others. */
+export async function StopTables({ shown }: ShownRound) {
+  const t = await getTranslations("veterans")
+  const locale = await getLocale()
+  const { facts, lines } = shown
+  const order = (tour: readonly RoundLine[]): string => `${tour[0]?.stop.day} ${tour[0]?.team?.id}`
+  const tours = toursOf(lines.filter(({ state }) => state !== "missing")).sort((a, b) =>
+    order(a).localeCompare(order(b)),
+  )
+  const missing = lines.filter(({ state }) => state === "missing")
+  const apart = apartFrom(facts)
+  return (
+    <>
+      <StopTable
+        shown={shown}
+        title={t("states.missing")}
+        aside={t("round.missingLead", { count: missing.length })}
+        lines={missing}
+      />
+      {tours.map((tour) => {
+        const title = `${dayWords(tour[0]?.stop.day ?? "", locale)} · ${tour[0]?.team?.name}`
+        const aside = t("team.ledBy", { name: tour[0]?.team?.leader?.name ?? t("team.nobody"), count: tour.length })
+        return <StopTable isTour key={order(tour)} shown={shown} title={title} aside={aside} lines={tour} />
+      })}
+      <StopTable
+        shown={shown}
+        title={stateWords(facts.round, "visited", t)}
+        lines={lines.filter(({ state, number }) => state === "visited" && number === 0)}
+      />
+      <StopTable
+        shown={shown}
+        title={t("states.arranged")}
+        lines={lines.filter(({ state, number }) => state === "arranged" && number === 0)}
+      />
+      <StopTable shown={shown} title={t("states.declined")} lines={lines.filter(({ state }) => state === "declined")} />
+      {apart.length > 0 ? (
+        <Panel padded title={t("round.apart")}>
+          {apart.map(({ veteran }) => (
+            <p key={veteran.personId} className="m-0">
+              <VeteranLink veteran={veteran} />{" "}
+              <span className="text-ink-2">{goneWords(veteran, facts.today, t) || t("round.outOfScope")}</span>
+            </p>
+          ))}
+        </Panel>
+      ) : null}
+    </>
+  )
+}

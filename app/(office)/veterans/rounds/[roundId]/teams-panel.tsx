@@ -1,0 +1,116 @@
+import { getTranslations } from "next-intl/server"
+import QRCode from "qrcode"
+import { PersonPicker } from "@/components/directory/person-picker"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { TextField } from "@/components/ui/field"
+import { FileLink } from "@/components/ui/file-link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { mayRunDirectory } from "@/lib/directory/policy"
+import type { Actor } from "@/lib/kernel/actor"
+import { baseUrl } from "@/lib/platform/base-url"
+import type { Team } from "@/lib/veterans/schema/round"
+import { issueStandingLinkAction } from "../../../directory/actions"
+import { Aside } from "../../_components/parts"
+import { deleteRoundTeamAction, saveRoundTeamAction } from "../../actions"
+import { PhoneLink } from "./phone-link"
+import type { ShownRound } from "./shown"
+
+/** `proposed`: the name of a new team. */
+async function TeamDialog({ roundId, team, proposed }: { roundId: string; team?: Team; proposed?: string }) {
+  const t = await getTranslations("veterans")
+  const given = team?.leader ? [{ personId: team.leader.personId, name: team.leader.name, unit: "", post: "" }] : []
+  return (
+    <FormDialog
+      size="sm"
+      label={t(team ? "change" : "team.add")}
+      about={team?.name}
+      lead={t("team.lead")}
+      submit={t("save")}
+      action={saveRoundTeamAction}
+      fixed={{ roundId, teamId: team?.id }}
+    >
+      <TextField name="name" label={t("team.name")} defaultValue={team?.name ?? proposed} maxLength={30} required />
+      <PersonPicker single name="leaderIds" label={t("team.leader")} given={given} />
+      <TextField name="others" label={t("team.others")} defaultValue={team?.others} maxLength={100} />
+    </FormDialog>
+  )
+}
+
+/** The way of a team's responsible person to the page of their phone. */
+async function TeamLink({ shown, actor, team: { id, name, leader } }: ShownRound & { actor: Actor; team: Team }) {
+  const t = await getTranslations("veterans")
+  const link = shown.links.get(id)
+  if (!leader) return null
+  if (!link && mayRunDirectory(actor))
+    return (
+      <ActionButton
+        size="sm"
+        label={t("team.issueLink")}
+        about={name}
+        action={issueStandingLinkAction}
+        input={{ holder: { personId: leader.personId } }}
+      />
+    )
+  if (!link?.leads || !link.path)
+    return <Aside>{t(!link ? "team.noLink" : link.leads ? "team.hasLink" : "team.foreignLink")}</Aside>
+  const address = baseUrl() + link.path
+  return <PhoneLink team={name} address={address} code={await QRCode.toDataURL(address, { margin: 1, width: 220 })} />
+}
+
+export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }) {
+  const t = await getTranslations("veterans")
+  const { round, teams } = shown.facts
+  const roundId = round.id
+  const rows = teams.map((team) => {
+    const count = shown.lines.filter(({ stop, number }) => stop.teamId === team.id && number > 0).length
+    return {
+      key: team.id,
+      cells: [
+        <b key="name">{team.name}</b>,
+        <div key="leader">
+          {team.leader?.name ?? (
+            <Badge mark tone="seal">
+              {t("team.nobody")}
+            </Badge>
+          )}
+          <Aside>{team.others}</Aside>
+        </div>,
+        count,
+        round.closed ? "" : <TeamLink key="link" shown={shown} actor={actor} team={team} />,
+        <div key="actions" className="flex flex-wrap gap-1">
+          {count > 0 ? (
+            <FileLink size="sm" href={`/veterans/paper?paper=routes&round=${roundId}&team=${team.id}`}>
+              {t("paper.route")}
+            </FileLink>
+          ) : null}
+          {round.closed ? null : (
+            <>
+              <TeamDialog roundId={roundId} team={team} />
+              <FormDialog
+                size="sm"
+                tone="quiet"
+                label={t("delete")}
+                about={team.name}
+                lead={t("team.deleteLead")}
+                submit={t("delete")}
+                action={deleteRoundTeamAction}
+                fixed={{ roundId, teamId: team.id }}
+              />
+            </>
+          )}
+        </div>,
+      ],
+    }
+  })
+  const add = round.closed ? null : (
+    <TeamDialog roundId={roundId} proposed={t("team.proposed", { number: teams.length + 1 })} />
+  )
+  const columns = [t("team.title"), t("team.leader"), t("team.people"), t("team.phone"), t("actions")]
+  return (
+    <Panel title={t("team.all")} actions={add}>
+      <PlainTable label={t("team.all")} columns={columns} rows={rows} empty={t("team.none")} />
+    </Panel>
+  )
+}

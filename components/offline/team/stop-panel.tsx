@@ -1,0 +1,123 @@
+import { type Say, useLocale, useTranslations } from "next-intl"
+import { type FormEvent, useRef, useState } from "react"
+import { TextField } from "@/components/ui/field"
+import { ThumbButton } from "@/components/ui/thumb-button"
+import { clockText } from "@/lib/kernel/day-minutes"
+import { carWords, dayWords } from "@/lib/veterans/rules/day-words"
+import { LONGEST_NOTE, LONGEST_WISH, type StopCard, type StopResult } from "@/lib/veterans/schema/phone"
+import type { TeamDeed } from "@/lib/veterans/schema/round"
+
+export const resultWords = (result: StopResult, checkUp: boolean, t: Say<"veterans">): string =>
+  result === "visited"
+    ? t("states.visited", { checkUp: String(checkUp) })
+    : t(result === "" ? "stop.takeBack" : result === "declined" ? "states.declined" : "why.notMet")
+
+/** Milliseconds in which a new stop takes no press: the second tap of a double one must not report the next person. */
+const SETTLES = 500
+
+type Props = { card: StopCard; checkUp: boolean; today: string; record: (deed: TeamDeed) => Promise<void> }
+
+/** One stop, with all that is needed at its door. */
+export function StopPanel({ card, checkUp, today, record }: Props) {
+  const t = useTranslations("veterans")
+  const locale = useLocale()
+  const [typing, setTyping] = useState<"wish" | "declined" | null>(null)
+  const [text, setText] = useState("")
+  const lastPress = useRef(performance.now())
+  const { personId, result, minute, lastWish } = card
+  const once = (deed: TeamDeed): void => {
+    if (performance.now() - lastPress.current < SETTLES) return
+    lastPress.current = performance.now()
+    void record(deed)
+  }
+  const mark = (next: StopResult) => () => once({ kind: "mark", personId, result: next, was: result, note: "" })
+  const send = (event: FormEvent): void => {
+    event.preventDefault()
+    const typed = text.trim()
+    if (typing === "wish" && typed === "") return
+    void record(
+      typing === "wish"
+        ? { kind: "wish", personId, text: typed }
+        : { kind: "mark", personId, result: "declined", was: result, note: typed },
+    )
+    setTyping(null)
+    setText("")
+  }
+  const when = [
+    card.day !== today && dayWords(card.day, locale),
+    card.number > 0 && t("phone.number", { number: card.number }),
+    minute !== null && t(checkUp ? "phone.arrival" : "phone.about", { time: clockText(minute) }),
+  ]
+  const notes = [
+    card.wishes,
+    card.household,
+    lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) }),
+  ]
+  const cars =
+    card.cars === null ? [] : [...card.cars.map((car) => carWords(car, t)), card.cars.length < 2 && t("ride.open")]
+  return (
+    <section className="flex flex-col gap-2 break-words rounded-lg border border-line bg-white p-4">
+      <div>
+        <p className="m-0 text-ink-2 text-sm">{when.filter(Boolean).join(" · ")}</p>
+        <h2 className="m-0 font-bold text-3xl leading-tight">
+          {card.name}{" "}
+          {card.spouse ? (
+            <span className="font-normal text-ink-2 text-sm">{t("phone.withSpouse", { name: card.spouse })}</span>
+          ) : null}
+        </h2>
+        <p className="m-0 text-base">{card.address}</p>
+        {card.phone ? (
+          <a href={`tel:${card.phone}`} className="inline-flex min-h-9 items-center text-blue">
+            {t("phone.call", { phone: card.phone })}
+          </a>
+        ) : null}
+      </div>
+      <p className="m-0 whitespace-pre-line text-ink-2 text-sm empty:hidden">{notes.filter(Boolean).join("\n")}</p>
+      <p className="m-0 whitespace-pre-line text-base empty:hidden">
+        {[...cars, card.bring.length > 0 && t("phone.bring", { things: card.bring.join(" · ") })]
+          .filter(Boolean)
+          .join("\n")}
+      </p>
+      {typing ? (
+        <form onSubmit={send} className="grid grid-cols-2 gap-2">
+          <TextField
+            autoFocus
+            className="col-span-2"
+            label={t(typing === "wish" ? "wish.text" : "stop.reason")}
+            hint={typing === "wish" && t("phone.wishHint")}
+            required={typing === "wish"}
+            maxLength={typing === "wish" ? LONGEST_WISH : LONGEST_NOTE}
+            value={text}
+            onChange={({ target }) => setText(target.value)}
+          />
+          <ThumbButton onClick={() => setTyping(null)}>{t("cancel")}</ThumbButton>
+          <ThumbButton strong type="submit">
+            {t("save")}
+          </ThumbButton>
+        </form>
+      ) : (
+        <div className="grid grid-cols-2 gap-2">
+          {result === "" ? null : <p className="col-span-2 m-0 font-semibold">{resultWords(result, checkUp, t)}</p>}
+          {result === "visited" ? null : (
+            <ThumbButton strong className="col-span-2 min-h-12" onClick={mark("visited")}>
+              {resultWords("visited", checkUp, t)}
+            </ThumbButton>
+          )}
+          <ThumbButton onClick={mark(result === "" ? "notMet" : "")}>
+            {t(result === "" ? "phone.notMet" : "stop.takeBack")}
+          </ThumbButton>
+          <ThumbButton onClick={() => setTyping("wish")}>{t("phone.wish")}</ThumbButton>
+          {result === "" ? (
+            <button
+              type="button"
+              className="col-span-2 min-h-9 border-0 bg-transparent text-blue text-sm"
+              onClick={() => setTyping("declined")}
+            >
+              {t("phone.declined")}
+            </button>
+          ) : null}
+        </div>
+      )}
+    </section>
+  )
+}

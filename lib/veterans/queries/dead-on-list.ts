@@ -1,0 +1,12 @@
+import { deadBefore } from "@/lib/directory/queries/deaths"
+import type { Tx } from "@/lib/platform/db"
+import type { DeathFacts } from "../facts"
+
+export async function installation(tx: Tx, { event }: { event: { id: string } }): Promise<DeathFacts["dead"]> {
+  const places = await tx.participation.findMany({
+    where: { eventId: event.id, person: { death: { isNot: null } } },
+    select: { id: true },
+  })
+  const ids = places.map(({ id }) => id)
+  return [...(await deadBefore(ids, tx))].map(([id, name]) => ({ id, name }))
+}

@@ -1,0 +1,75 @@
+import type { OpenedLink } from "@/lib/directory/queries/standing-links"
+import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { db, type Tx } from "@/lib/platform/db"
+import { cardsOf } from "../rules/cards"
+import { apartFrom, type RoundLine } from "../rules/lines"
+import type { TeamView } from "../schema/phone"
+import type { Round, WishLine } from "../schema/round"
+import { rollFor } from "./roll"
+import { deskOf, readRound, roundContext } from "./round"
+import { lastWishesOf, wishesOf } from "./wishes"
+
+// What the holder of a standing link sees of the rounds.
+
+/** Whoever made a link knows its address, so it leads to the rounds only while that account keeps the roll. */
+export async function leadsToRounds(linkId: string, tx: Tx = db()): Promise<boolean> {
+  const link = await tx.standingLink.findFirst({ where: { id: linkId, revokedAt: null, person: { death: null } } })
+  if (!link) return false
+  if (link.createdById === actorId(THE_PROGRAM)) return true
+  const user = await tx.user.findUnique({ where: { id: link.createdById } })
+  const maker: Actor | null = user && { kind: "user", id: user.id, name: user.displayName, role: user.role }
+  return maker !== null && (await rollFor(maker, tx)) !== null
+}
+
+/** The team that the holder of a link is responsible for. Null for any other. */
+export async function teamOfLink({ id, personId }: OpenedLink, teamId: string, tx: Tx = db()) {
+  const team = personId && (await tx.roundTeam.findFirst({ where: { id: teamId, leaderId: personId } }))
+  return team && (await leadsToRounds(id, tx)) ? team : null
+}
+
+/** The page of a team's phone. Once its round is closed, it shows no addresses. */
+export async function teamView(link: OpenedLink, teamId: string, now: Date): Promise<TeamView | null> {
+  const team = await teamOfLink(link, teamId)
+  const desk = team && (await deskOf(db(), team.roundId, now))
+  if (!team || !desk) return null
+  const { facts, lines, zone } = desk
+  const { title, closed, kind } = facts.round
+  const head = { title, closed, zone, team: team.name, checkUp: kind === "checkUp" }
+  if (closed) return { ...head, stops: [], calledOff: [] }
+  const personIds = facts.stops.filter((stop) => stop.teamId === teamId).map(({ personId }) => personId)
+  const calledOff = apartFrom(facts)
+    .filter(({ stop }) => stop.teamId === teamId && stop.result === "")
+    .map(({ veteran: { personId, name, diedOn } }) => ({ personId, name, died: diedOn !== null }))
+  return { ...head, calledOff, stops: cardsOf(facts, lines, teamId, await lastWishesOf(db(), personIds)) }
+}
+
+export type OwnRounds = {
+  /** The teams that they are responsible for, in open rounds. */
+  readonly teams: readonly { id: string; name: string; round: Pick<Round, "title" | "fromDay" | "untilDay"> }[]
+  /** Their own coming visits and check-ups. */
+  readonly stops: readonly { round: Round; line: RoundLine }[]
+  /** The open tasks that they own. */
+  readonly wishes: readonly WishLine[]
+}
+
+export async function ownRounds({ id, personId }: OpenedLink, now: Date): Promise<OwnRounds> {
+  if (!personId || !(await leadsToRounds(id))) return { teams: [], stops: [], wishes: [] }
+  const teams = await db().roundTeam.findMany({
+    where: { leaderId: personId, round: { closedAt: null } },
+    select: { id: true, name: true, round: { select: { title: true, fromDay: true, untilDay: true } } },
+    orderBy: { round: { fromDay: "asc" } },
+  })
+  const rounds = await db().round.findMany({
+    where: { closedAt: null, stops: { some: { personId, result: "", day: { not: "" } } } },
+    orderBy: { fromDay: "asc" },
+  })
+  const stops: OwnRounds["stops"][number][] = []
+  for (const row of rounds) {
+    const { facts, lines } = await readRound(db(), row, await roundContext(db(), now))
+    const line = lines.find(({ stop }) => stop.personId === personId && stop.day >= facts.today)
+    if (line) stops.push({ round: facts.round, line })
+  }
+  const open = { task: { status: { not: "DONE" as const }, owner: { personId } } }
+  return { teams, stops, wishes: await wishesOf(db(), (await officeSettingsOf()).zone, open) }
+}

@@ -1,0 +1,141 @@
+import { mayRunDirectory } from "@/lib/directory/policy"
+import { standingLinksFor } from "@/lib/directory/queries/standing-links"
+import { officeDay } from "@/lib/directory/queries/today"
+import { pageOf } from "@/lib/directory/rules/paging"
+import type { Actor } from "@/lib/kernel/actor"
+import { dayOf } from "@/lib/kernel/zoned"
+import { keyMatcher } from "@/lib/names/rules/search"
+import { searchKeyOf } from "@/lib/names/rules/search-key"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { type Tally, tallyOf } from "../rules/lines"
+import { nextRound } from "../rules/repeat"
+import { isOnRoll, livingSpouse } from "../rules/roll"
+import { STOP_RESULTS } from "../schema/phone"
+import { placements, type Round, type Team } from "../schema/round"
+import { ROLL_ID, type Veteran } from "../schema/veteran"
+import { leadsToRounds } from "./own"
+import { healthReaderChoices, readsHealth, rollFor, veteranOf, veteransOf } from "./roll"
+import { readRound, roundContext, roundOf } from "./round"
+import { wishesOf } from "./wishes"
+
+// What the office's pages show. Each is null unless the actor keeps the roll.
+
+/** As many looks at somebody's health remarks as their page lists. The audit log has all. */
+const LISTED_LOOKS = 20
+
+/** The names of the places that an area can be. Homes are among them, so only keepers of the roll get them. */
+const placeNames = async (): Promise<string[]> =>
+  (await db().place.findMany({ select: { name: true }, orderBy: { name: "asc" } })).map(({ name }) => name)
+
+export async function rollPage(actor: Actor, view: { q: string; former: string; page: number }, now: Date) {
+  const body = await rollFor(actor)
+  if (!body) return null
+  const today = await officeDay(now)
+  const all = await veteransOf(db())
+  const living = all.filter((veteran) => isOnRoll(veteran, today))
+  const matches = keyMatcher(view.q)
+  const isFound = ({ name, address, area, spouse, phone }: Veteran): boolean =>
+    [address, area, spouse, phone].some((text) => text.includes(view.q)) || matches(searchKeyOf(name))
+  const found = (view.former ? all.filter((veteran) => !isOnRoll(veteran, today)) : living).filter(isFound)
+  const { skip, take, ...paging } = pageOf(found.length, view.page)
+  return {
+    ...paging,
+    rows: found.slice(skip, skip + take),
+    today,
+    body,
+    counts: {
+      living: living.length,
+      spouses: living.filter(({ standing }) => standing === "spouse").length,
+      all: all.length,
+    },
+    masksPhones: (await officeSettingsOf()).maskPhones,
+    hasRounds: (await db().round.count()) > 0,
+    places: await placeNames(),
+    readers: mayRunDirectory(actor) ? await healthReaderChoices(body.id) : null,
+  }
+}
+
+export async function veteranPage(actor: Actor, personId: string, now: Date) {
+  const body = await rollFor(actor)
+  const veteran = body && (await veteranOf(db(), personId))
+  if (!body || !veteran) return null
+  const { zone, maskPhones } = await officeSettingsOf()
+  const stops = await db().roundStop.findMany({
+    where: { personId },
+    include: { round: true },
+    orderBy: { round: { fromDay: "desc" } },
+    take: 50,
+  })
+  const looks = await db().auditEntry.findMany({
+    where: { action: "veterans.health_look", subjectKind: "person", subjectId: personId },
+    select: { id: true, at: true, actorName: true },
+    orderBy: { id: "desc" },
+    take: LISTED_LOOKS,
+  })
+  return {
+    veteran,
+    livingSpouse: livingSpouse(veteran, await veteransOf(db(), { name: veteran.spouse })),
+    masksPhones: maskPhones,
+    zone,
+    today: dayOf(now, zone),
+    places: await placeNames(),
+    wishes: await wishesOf(db(), zone, { personId }),
+    stops: stops.map(({ round, day, result, note }) => {
+      return { round: roundOf(round), day, note, result: STOP_RESULTS.find((known) => known === result) ?? "" }
+    }),
+    health: {
+      mayRead: await readsHealth(actor),
+      readers: (await healthReaderChoices(body.id)).filter(({ named }) => named).map(({ name }) => name),
+      looks: looks.map(({ id, ...look }) => ({ ...look, id: String(id) })),
+    },
+  }
+}
+
+/** Open rounds first, and then the latest, each with its count. Without a `page`: all of them. */
+export async function roundsPage(actor: Actor, page: number | null, now: Date) {
+  if (!(await rollFor(actor))) return null
+  const { skip, take, ...paging } = pageOf(await db().round.count(), page ?? 1)
+  const found = await db().round.findMany({
+    orderBy: [{ closedAt: { sort: "desc", nulls: "first" } }, { fromDay: "asc" }, { id: "asc" }],
+    ...(page === null ? {} : { skip, take }),
+  })
+  const context = await roundContext(db(), now)
+  const rows: { round: Round; tally: Tally }[] = []
+  for (const row of found) {
+    const { facts, lines } = await readRound(db(), row, context)
+    rows.push({ round: facts.round, tally: tallyOf(lines) })
+  }
+  return { ...paging, rows, today: context.today, places: await placeNames() }
+}
+
+/** By team: whether its responsible person has a standing link, whether that leads to the rounds, and its path if the actor may know it. */
+async function teamLinks(actor: Actor, teams: readonly Team[]) {
+  const links = new Map<string, { leads: boolean; path: string | null }>()
+  for (const { id, leader } of teams) {
+    const [link] = leader ? await standingLinksFor(actor, { personId: leader.personId }) : []
+    if (link) links.set(id, { leads: await leadsToRounds(link.id), path: link.path && `${link.path}/teams/${id}` })
+  }
+  return links
+}
+
+export async function roundPage(actor: Actor, roundId: string, now: Date) {
+  const row = (await rollFor(actor)) && (await db().round.findFirst({ where: { id: roundId, rollId: ROLL_ID } }))
+  if (!row) return null
+  const desk = await readRound(db(), row, await roundContext(db(), now))
+  return {
+    ...desk,
+    places: await placeNames(),
+    links: await teamLinks(actor, desk.facts.teams),
+    mayUndo: placements.parse(row.lastPlan).length > 0,
+    next: row.followed ? null : nextRound(desk.facts.round, desk.facts.today),
+    wishes: await wishesOf(db(), desk.zone, { roundId }),
+  }
+}
+
+export async function wishesPage(actor: Actor, page: number, now: Date) {
+  if (!(await rollFor(actor))) return null
+  const { zone } = await officeSettingsOf()
+  const { skip, take, ...paging } = pageOf(await db().veteranWish.count(), page)
+  return { ...paging, rows: await wishesOf(db(), zone, {}, { skip, take }), today: dayOf(now, zone) }
+}

@@ -1,0 +1,111 @@
+import { z } from "zod"
+import { requestsOfOrigin, type ServedRequest } from "@/lib/cars/queries/requests"
+import { travelOf } from "@/lib/dispatch/rules/travel"
+import type { Round as RoundRow } from "@/lib/generated/prisma/client"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { workingDay } from "@/lib/office/rules/working-day"
+import type { Tx } from "@/lib/platform/db"
+import { areaOf } from "../rules/address"
+import { daysToPlan } from "../rules/days"
+import { linesOf, type RoundFacts, type RoundLine } from "../rules/lines"
+import { STOP_RESULTS } from "../schema/phone"
+import { REPEATS, type Ride, ROUND_KINDS, ROUND_SCOPES, type Round, type Team } from "../schema/round"
+import type { Veteran } from "../schema/veteran"
+import { veteransOf } from "./roll"
+
+/** The origin of the requests for cars that check-ups make. Their key is the id of the stop. */
+export const RIDE_ORIGIN = "round"
+
+const coded = z.object({ kind: z.enum(ROUND_KINDS), scope: z.enum(ROUND_SCOPES), repeat: z.enum(REPEATS) })
+const resultOf = z.enum(STOP_RESULTS)
+
+export const roundOf = ({ rollId: _, lastPlan: __, followed: ___, closedAt, ...row }: RoundRow): Round => ({
+  ...row,
+  ...coded.parse(row),
+  closed: closedAt !== null,
+})
+
+function rideOf({ state, served, rides }: ServedRequest, zone: string): Ride {
+  const cars = rides.map(({ leg, pickUpAt, vehicleName, plate, driverName, driverPhone }) => ({
+    leg,
+    minute: minuteOfDay(fromMinutes(pickUpAt), zone),
+    vehicle: [vehicleName, plate].filter(Boolean).join(" "),
+    driver: driverName,
+    phone: driverPhone,
+  }))
+  return { state: served ? "served" : state === "WAITING" ? "approval" : "open", cars }
+}
+
+async function teamsOf(tx: Tx, roundId: string): Promise<Team[]> {
+  const rows = await tx.roundTeam.findMany({
+    where: { roundId },
+    include: { leader: { select: { id: true, name: true, phone: true, death: true } } },
+    orderBy: { id: "asc" },
+  })
+  return rows.map(({ id, name, others, printed, leader }) => {
+    const living = leader && !leader.death ? { personId: leader.id, name: leader.name, phone: leader.phone } : null
+    return { id, name, others, printed, leader: living }
+  })
+}
+
+/** What all rounds share. It is read once where several are read. */
+export async function roundContext(tx: Tx, now: Date) {
+  const { zone, ownDays } = await officeSettingsOf(tx)
+  const veterans: readonly Veteran[] = await veteransOf(tx)
+  const places = await tx.place.findMany({ select: { id: true, name: true, otherNames: true } })
+  const names = new Map(places.map(({ id, name }) => [id, name]))
+  const ways = (await tx.placeDistance.findMany()).map(({ fromId, toId, minutes, metres }) => {
+    return { from: names.get(fromId) ?? fromId, to: names.get(toId) ?? toId, minutes, metres }
+  })
+  const works = (day: string): boolean => workingDay(day, ownDays).works
+  return { zone, works, today: dayOf(now, zone), minute: minuteOfDay(now, zone), veterans, places, ways }
+}
+type RoundContext = Awaited<ReturnType<typeof roundContext>>
+
+/** A round with its roll. `days`: those on which stops can still be planned. */
+export type RoundDesk = {
+  readonly facts: RoundFacts
+  readonly lines: readonly RoundLine[]
+  readonly days: readonly string[]
+  readonly zone: string
+}
+
+/** Callers check the right. */
+export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): Promise<RoundDesk> {
+  const { zone, today, veterans, places, ways, works } = context
+  const round = roundOf(row)
+  const stored = await tx.roundStop.findMany({ where: { roundId: round.id } })
+  const personOf = new Map(stored.map(({ id, personId }) => [id, personId]))
+  const requests = round.kind === "checkUp" ? await requestsOfOrigin(tx, RIDE_ORIGIN, [...personOf.keys()]) : []
+  const dayOfStop = new Map(stored.map(({ id, day }) => [id, day]))
+  // The ride of a day on which somebody did not come says nothing of their new day.
+  const current = requests.filter(
+    ({ state, at, originKey }) => state !== "RETURNED" && dayOf(fromMinutes(at), zone) === dayOfStop.get(originKey),
+  )
+  const areas = [
+    ...veterans.map(({ address, area }) => areaOf(address, area, places)),
+    ...stored.filter(({ address }) => address).map(({ address }) => areaOf(address, "", places)),
+  ]
+  const facts: RoundFacts = {
+    round,
+    today,
+    veterans,
+    places,
+    teams: await teamsOf(tx, round.id),
+    stops: stored.map(({ id: _, roundId: __, asked: ___, ...stop }) => ({
+      ...stop,
+      result: resultOf.parse(stop.result),
+    })),
+    rides: new Map(current.map((request) => [personOf.get(request.originKey) ?? "", rideOf(request, zone)])),
+    travel: travelOf(ways, [...new Set([...areas, areaOf("", round.destination, places)])]),
+  }
+  return { facts, lines: linesOf(facts), days: daysToPlan(round, context, works), zone }
+}
+
+/** Null when there is no such round. Callers check the right. */
+export async function deskOf(tx: Tx, roundId: string, now: Date): Promise<RoundDesk | null> {
+  const row = await tx.round.findUnique({ where: { id: roundId } })
+  return row && readRound(tx, row, await roundContext(tx, now))
+}

@@ -1,0 +1,80 @@
+import { listed } from "@/lib/kernel/listed"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf, instantOf } from "@/lib/kernel/zoned"
+import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/nouns/schema/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { teamsWithStaleRoute } from "../rules/cards"
+import type { RoundLine } from "../rules/lines"
+import { keptRoll } from "./roll"
+import { type RoundDesk, readRound, roundContext } from "./round"
+import { wishesOf } from "./wishes"
+
+/** A round is listed from so many days before it begins, and somebody without a car from so many before their day. */
+const DAYS_AHEAD = { round: 14, car: 3 }
+const NAMED = 3
+
+function itemsOfRound({ facts, lines }: RoundDesk, { locale, zone }: WaitingAsk): WaitingItem[] {
+  const { round, today } = facts
+  const t = wordsFor(locale, "veterans")
+  const item = (code: string, day: string, sentence: string, names: readonly string[]): WaitingItem => ({
+    code,
+    id: round.id,
+    due: instantOf(day, "23:59", zone),
+    kind: t("title"),
+    sentence,
+    detail: listed(names.slice(0, NAMED), locale),
+    href: `/veterans/rounds/${round.id}`,
+    button: t("waiting.open"),
+    marks: "veteranRounds",
+  })
+  const names = (some: readonly RoundLine[]): string[] => some.map(({ veteran }) => veteran.name)
+  const { title } = round
+  const missing = lines.filter(({ state }) => state === "missing")
+  const arranged = lines.filter(({ state }) => state === "arranged")
+  const soon = dayAfter(today, DAYS_AHEAD.car)
+  const carless = arranged.filter(({ ride, stop }) => ride && ride.state !== "served" && stop.day <= soon)
+  const stale = teamsWithStaleRoute(facts, lines).map(({ name }) => name)
+  const deadline = round.fromDay > today ? dayAfter(round.fromDay, -1) : round.untilDay
+  const isFinished = missing.length + arranged.length === 0 && (lines.length > 0 || round.untilDay < today)
+  return [
+    missing.length > 0 &&
+      item("round_missing", deadline, t("waiting.missing", { title, count: missing.length }), names(missing)),
+    carless.length > 0 &&
+      item("round_without_car", today, t("waiting.carless", { title, count: carless.length }), names(carless)),
+    stale.length > 0 && item("route_stale", today, t("waiting.stale", { title }), stale),
+    isFinished && item("round_to_close", round.untilDay, t("waiting.finished", { title }), []),
+  ].filter((found) => found !== false)
+}
+
+/** For those who keep the roll: who is missing, has no car or was promised something that is overdue, and routes to print again. */
+export const waiting: Waiting = async (ask) => {
+  const { actor, now, zone, locale } = ask
+  const today = dayOf(now, zone)
+  const roll = await db().veteranRoll.findFirst({
+    where: keptRoll(actor),
+    select: { rounds: { where: { closedAt: null, fromDay: { lte: dayAfter(today, DAYS_AHEAD.round) } } } },
+  })
+  if (!roll) return []
+  const t = wordsFor(locale, "veterans")
+  const late = await wishesOf(db(), zone, {
+    task: { status: { not: "DONE" }, OR: [{ dueAt: { lt: now } }, { ownerId: null }] },
+  })
+  const items = late.map(
+    ({ id, name, text, dueDay, owner }): WaitingItem => ({
+      code: "wish_overdue",
+      id,
+      due: instantOf(dueDay, "23:59", zone),
+      kind: t("title"),
+      sentence: t("waiting.wish", { name, text }),
+      detail: owner?.name ?? t("team.nobody"),
+      href: "/veterans/wishes",
+      button: t("waiting.open"),
+      marks: "veteranWishes",
+    }),
+  )
+  if (roll.rounds.length === 0) return items
+  const context = await roundContext(db(), now)
+  for (const row of roll.rounds) items.push(...itemsOfRound(await readRound(db(), row, context), ask))
+  return items
+}

@@ -1,0 +1,19 @@
+import type { Say } from "next-intl"
+import { clockText } from "@/lib/kernel/day-minutes"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayLabel } from "@/lib/kernel/zoned"
+import type { Car } from "../schema/phone"
+import type { Round } from "../schema/round"
+
+/** "1月12日 周二" for an ISO day; "" for none. */
+export const dayWords = (day: string, locale: Locale): string => day && dayLabel(new Date(day), "UTC", locale)
+
+export const daysWords = ({ fromDay, untilDay }: Pick<Round, "fromDay" | "untilDay">): string =>
+  fromDay === untilDay ? fromDay : `${fromDay} – ${untilDay}`
+
+/** "1月12日 周二 09:30". */
+export const whenWords = (day: string, minute: number | null, locale: Locale): string =>
+  [dayWords(day, locale), minute === null ? "" : clockText(minute)].join(" ").trim()
+
+export const carWords = ({ leg, minute, vehicle, driver, phone }: Car, t: Say<"veterans">): string =>
+  t(`ride.${leg}`, { time: clockText(minute), car: [vehicle, driver, phone].filter(Boolean).join(" ") })

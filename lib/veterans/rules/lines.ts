@@ -1,0 +1,157 @@
+import type { Travel } from "@/lib/dispatch/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { MissingCause, Ride, Round, Stop, StopState, Team } from "../schema/round"
+import type { Veteran } from "../schema/veteran"
+import { areaOf, homeKey, type NamedPlace } from "./address"
+import { isOnRoll } from "./roll"
+
+/** The minutes assumed between two areas for which the office has typed none. */
+export const ASSUMED_MINUTES = 15
+/** Nobody is called on between 12:00 and 14:00, in a day that goes on afterwards. */
+const NOON = { from: 720, to: 840 }
+
+/** All that is known of a round. `travel` is by the names of places, and `rides` by person. */
+export type RoundFacts = {
+  readonly round: Round
+  readonly today: string
+  readonly veterans: readonly Veteran[]
+  readonly teams: readonly Team[]
+  readonly stops: readonly Stop[]
+  readonly rides: ReadonlyMap<string, Ride>
+  readonly places: readonly NamedPlace[]
+  readonly travel: Travel
+}
+
+/** One person in a round. `number`: their place in the team's day, or 0. */
+export type RoundLine = {
+  readonly veteran: Veteran
+  readonly stop: Stop
+  readonly team: Team | null
+  readonly address: string
+  readonly area: string
+  readonly ride: Ride | null
+  readonly state: StopState
+  readonly why: MissingCause | null
+  readonly number: number
+  readonly minute: number | null
+}
+
+export const blankStop = (personId: string): Stop => ({
+  personId,
+  teamId: null,
+  day: "",
+  position: 0,
+  minute: null,
+  result: "",
+  address: "",
+  note: "",
+  resultBy: "",
+  counted: false,
+})
+
+export const noonBreak = ({ startMinute, endMinute }: Round): number =>
+  startMinute < NOON.from && endMinute > NOON.to ? NOON.to - NOON.from : 0
+
+/** Whether a person belongs to a round's roll. An open round follows the office's roll; a closed one keeps its own. */
+export function isDue(round: Round, veteran: Veteran, stop: Stop | undefined, today: string): boolean {
+  if (round.closed) return stop?.counted ?? false
+  if (!isOnRoll(veteran, round.fromDay > today ? round.fromDay : today) || veteran.fromDay > round.untilDay)
+    return false
+  if (round.scope === "picked") return stop !== undefined
+  if (round.scope === "veterans") return veteran.standing === "veteran"
+  return round.scope === "all" || veteran.papers !== ""
+}
+
+export const wantsCar = ({ kind }: Round, { ownWay }: Veteran): boolean => kind === "checkUp" && !ownWay
+
+type Unjudged = Omit<RoundLine, "state" | "why">
+
+function whyMissing(
+  { round, today }: RoundFacts,
+  { veteran, stop, team, address, ride }: Unjudged,
+): MissingCause | null {
+  if (round.closed) return null
+  if (stop.result === "notMet") return "notMet"
+  if (address === "" && (round.kind !== "checkUp" || wantsCar(round, veteran))) return "noAddress"
+  if (!team || stop.day === "") return "unplanned"
+  if (stop.day < today) return "overdue"
+  if (!team.leader) return "noLeader"
+  return wantsCar(round, veteran) && !ride ? "noRide" : null
+}
+
+/** The minutes from one area to another. */
+export function minutesBetween({ places, minutes }: Travel, from: string, to: string): number {
+  return from === to ? 0 : (minutes[places.indexOf(from)]?.[places.indexOf(to)] ?? ASSUMED_MINUTES)
+}
+
+/** The tours of a round: the lines of each team and day, in their order. Those who have declined are in none. */
+export function toursOf<Line extends Unjudged>(lines: readonly Line[]): Line[][] {
+  const planned = lines
+    .filter(({ team, stop }) => team && stop.day !== "" && stop.result !== "declined")
+    .sort(
+      ({ stop: a }, { stop: b }) =>
+        a.day.localeCompare(b.day) || (a.minute ?? 0) - (b.minute ?? 0) || a.position - b.position,
+    )
+  return [...groupedBy(planned, ({ stop }) => `${stop.teamId} ${stop.day}`).values()]
+}
+
+/** Gives the lines of one tour their numbers and times. Two people of one household are one call. */
+function timed({ round, travel }: RoundFacts, tour: readonly Unjudged[]): Unjudged[] {
+  let minute = round.startMinute
+  return tour.map((line, index) => {
+    const before = tour[index - 1]
+    if (before && homeKey(before.address) !== homeKey(line.address))
+      minute += round.stopMinutes + minutesBetween(travel, before.area, line.area)
+    if (noonBreak(round) > 0 && minute >= NOON.from && minute < NOON.to) minute = NOON.to
+    return { ...line, number: index + 1, minute: round.kind === "checkUp" ? line.stop.minute : minute }
+  })
+}
+
+/** The roll of a round: one line for each person, and each in exactly one state. Nothing else counts people. */
+export function linesOf(facts: RoundFacts): RoundLine[] {
+  const { round, today, veterans, teams, stops, rides, places } = facts
+  const stopOf = new Map(stops.map((stop) => [stop.personId, stop]))
+  const lines = veterans
+    .filter((veteran) => isDue(round, veteran, stopOf.get(veteran.personId), today))
+    .map((veteran): Unjudged => {
+      const stop = stopOf.get(veteran.personId) ?? blankStop(veteran.personId)
+      const address = stop.address || veteran.address
+      const area = areaOf(address, stop.address === "" ? veteran.area : "", places)
+      const team = teams.find(({ id }) => id === stop.teamId) ?? null
+      return { veteran, stop, team, address, area, ride: rides.get(veteran.personId) ?? null, number: 0, minute: null }
+    })
+  const inTours = new Map(toursOf(lines).flatMap((tour) => timed(facts, tour).map((line) => [line.veteran, line])))
+  return lines.map((plain) => {
+    const line = inTours.get(plain.veteran) ?? plain
+    const { result } = line.stop
+    if (result === "visited" || result === "declined") return { ...line, state: result, why: null }
+    const why = whyMissing(facts, line)
+    return { ...line, state: why ? "missing" : "arranged", why }
+  })
+}
+
+export type Tally = Readonly<Record<StopState | "roll", number>>
+
+export function tallyOf(lines: readonly RoundLine[]): Tally {
+  const tally = { roll: lines.length, visited: 0, arranged: 0, declined: 0, missing: 0 }
+  for (const { state } of lines) tally[state] += 1
+  return tally
+}
+
+/** Those who had a stop in the round and are no longer on its roll, because they have died or left. */
+export function apartFrom({ round, today, veterans, stops }: RoundFacts): { veteran: Veteran; stop: Stop }[] {
+  const stopOf = new Map(stops.map((stop) => [stop.personId, stop]))
+  return veterans.flatMap((veteran) => {
+    const stop = stopOf.get(veteran.personId)
+    return stop && !isDue(round, veteran, stop, today) ? [{ veteran, stop }] : []
+  })
+}
+
+/** The areas of these lines whose travel times are not known: to the place of a check-up, or else to any other area. */
+export function areasWithoutTimes({ round, travel, places }: RoundFacts, lines: readonly RoundLine[]): string[] {
+  const areas = [...new Set(lines.map(({ area }) => area))]
+  const isKnown = (from: string, to: string): boolean =>
+    from !== to && typeof travel.minutes[travel.places.indexOf(from)]?.[travel.places.indexOf(to)] === "number"
+  if (round.kind === "checkUp") return areas.filter((area) => !isKnown(area, areaOf("", round.destination, places)))
+  return areas.length > 1 ? areas.filter((area) => !areas.some((other) => isKnown(area, other))) : []
+}

@@ -1,0 +1,193 @@
+import type { Say } from "next-intl"
+import { reportTable } from "@/lib/documents/rules/report"
+import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/documents/schema/report"
+import { clockText } from "@/lib/kernel/day-minutes"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import type { StopCard } from "../schema/phone"
+import type { Round, Team, WishLine } from "../schema/round"
+import { TEXT_FIELDS, type Veteran } from "../schema/veteran"
+import { carWords, daysWords, dayWords, whenWords } from "./day-words"
+import { apartFrom, type RoundFacts, type RoundLine, type Tally, tallyOf } from "./lines"
+import { goneWords, rideWords, stateWords } from "./words"
+
+export type PaperWords = { readonly t: Say<"veterans">; readonly locale: Locale }
+type Column = readonly [header: string, width: number]
+
+const lines = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join("\n")
+
+function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: PaperWords): ReportTable {
+  const isCheckUp = round.kind === "checkUp"
+  const columns: Column[] = [
+    [t("stop.number"), 3],
+    [t(isCheckUp ? "stop.arrival" : "stop.about"), 4],
+    [t("fields.name"), 8],
+    [t("paper.addressAndPhone"), 15],
+    [t("fields.wishes"), 15],
+    [t(isCheckUp ? "ride.title" : "fields.bring"), isCheckUp ? 15 : 9],
+    [t("stop.result"), 8],
+  ]
+  const rows = cards.map(
+    ({ number, minute, name, spouse, address, phone, wishes, household, lastWish, bring, cars, result }) => [
+      number,
+      minute === null ? "" : clockText(minute),
+      lines(name, spouse && t("phone.withSpouse", { name: spouse })),
+      lines(address, phone),
+      lines(wishes, household, lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) })),
+      isCheckUp
+        ? lines(
+            ...(cars ?? []).map((car) => carWords(car, t)),
+            cars === null ? t("ride.ownWay") : cars.length < 2 && t("ride.open"),
+          )
+        : listed(bring, locale),
+      result === "visited" ? t("states.visited", { checkUp: String(isCheckUp) }) : "",
+    ],
+  )
+  return reportTable("", columns, rows, { handwritten: true })
+}
+
+/** 走访路线单: a page for each team and day. It is made of cards, and so holds nothing else of a veteran. */
+export function routesPaper(
+  round: Round,
+  routes: readonly { team: Team; cards: readonly StopCard[] }[],
+  words: PaperWords,
+): ReportPaper {
+  const { t, locale } = words
+  const pages = routes.flatMap(({ team, cards }) =>
+    [...groupedBy(cards, ({ day }) => day)].map(([day, ofDay]) => ({ team, day, ofDay })),
+  )
+  const blocks = pages.flatMap(({ team, day, ofDay }, index): ReportBlock[] => {
+    const heading = [
+      index > 0 && round.title,
+      team.name,
+      dayWords(day, locale),
+      t("paper.people", { count: ofDay.length }),
+    ]
+    const facts = [
+      [t("team.leader"), team.leader ? `${team.leader.name} ${team.leader.phone}` : t("team.nobody")],
+      [t("team.others"), team.others],
+      [t("round.destination"), round.destination],
+      [t("round.bring"), round.kind === "checkUp" ? round.bring : ""],
+    ] as const
+    return [
+      { kind: index === 0 ? "heading" : "page", text: heading.filter(Boolean).join(" · ") },
+      { kind: "facts", rows: facts.filter(([, value]) => value !== "") },
+      routeTable(round, ofDay, words),
+    ]
+  })
+  return { title: t("paper.routes", { title: round.title }), subtitle: t("paper.keepSafe"), landscape: true, blocks }
+}
+
+/** Everybody of a round with their state, and apart those who have died or left. */
+export function roundPaper(facts: RoundFacts, roll: readonly RoundLine[], { t, locale }: PaperWords): ReportPaper {
+  const { round, today } = facts
+  const isCheckUp = round.kind === "checkUp"
+  const columns: Column[] = [
+    [t("fields.name"), 6],
+    [t("stop.state"), 8],
+    [t("stop.when"), 9],
+    [t("team.title"), 5],
+    [t("team.leader"), 5],
+    [t("fields.address"), 14],
+    ...(isCheckUp ? [[t("ride.title"), 15] as const] : []),
+    [t("stop.note"), 10],
+  ]
+  const rows = roll.map((line) => {
+    const { veteran, stop, team, address, minute } = line
+    return [
+      lines(veteran.name, veteran.diedOn && goneWords(veteran, today, t)),
+      lines(stateWords(round, line.state, t), line.why && t(`why.${line.why}`)),
+      whenWords(stop.day, minute, locale),
+      team?.name ?? "",
+      team?.leader?.name ?? "",
+      address,
+      ...(isCheckUp ? [lines(...rideWords(round, line, t))] : []),
+      lines(stop.note, stop.resultBy && t("stop.by", { name: stop.resultBy })),
+    ]
+  })
+  const apart = apartFrom(facts).map(({ veteran }) => [veteran.name, goneWords(veteran, today, t)])
+  const apartTable = reportTable(
+    t("round.apart"),
+    [
+      [t("fields.name"), 6],
+      [t("stop.state"), 20],
+    ],
+    apart,
+  )
+  const sum = t("round.sum", { ...tallyOf(roll), checkUp: String(isCheckUp) })
+  return {
+    title: round.title,
+    subtitle: `${daysWords(round)} · ${sum}`,
+    landscape: true,
+    blocks: [reportTable("", columns, rows), ...(apart.length > 0 ? [apartTable] : [])],
+  }
+}
+
+/** The roll. As a workbook it has every column that the import reads, except the health remarks. */
+export function rollPaper(veterans: readonly Veteran[], whole: boolean, { t }: PaperWords): ReportPaper {
+  const fields = whole
+    ? (["post", "bornOn", ...TEXT_FIELDS] as const)
+    : (["post", "bornOn", "address", "spouse", "wishes"] as const)
+  const width = (field: string): number => (["address", "household", "wishes", "remark"].includes(field) ? 16 : 7)
+  const columns: Column[] = [
+    [t("fields.name"), 6],
+    [t("fields.standing"), 5],
+    [t("fields.phone"), 8],
+    ...fields.map((field): Column => [t(`fields.${field}`), width(field)]),
+  ]
+  const rows = veterans.map((veteran) => [
+    veteran.name,
+    t(`standings.${veteran.standing}`),
+    veteran.phone,
+    ...fields.map((field) => veteran[field]),
+  ])
+  return {
+    title: t("paper.roll"),
+    subtitle: t("paper.people", { count: rows.length }),
+    landscape: true,
+    blocks: [reportTable("", columns, rows)],
+  }
+}
+
+export function roundsPaper(rounds: readonly { round: Round; tally: Tally }[], { t }: PaperWords): ReportPaper {
+  const headings = [
+    t("round.kind"),
+    t("round.days"),
+    t("stop.state"),
+    t("round.roll"),
+    t("states.visited", { checkUp: "false" }),
+  ]
+  const columns = [t("round.name"), ...headings, t("states.arranged"), t("states.declined"), t("states.missing")]
+  const rows = rounds.map(({ round, tally: { roll, visited, arranged, declined, missing } }) => {
+    const head = [
+      round.title,
+      t(`kinds.${round.kind}`),
+      daysWords(round),
+      t(round.closed ? "round.isClosed" : "round.isOpen"),
+    ]
+    return [...head, roll, visited, arranged, declined, missing]
+  })
+  const table = reportTable(
+    "",
+    columns.map((header, at): Column => [header, at === 0 || at === 2 ? 14 : 5]),
+    rows,
+  )
+  return { title: t("parts.rounds"), subtitle: "", landscape: true, blocks: [table] }
+}
+
+export function wishesPaper(wishes: readonly WishLine[], { t }: PaperWords): ReportPaper {
+  const columns: Column[] = [
+    [t("fields.name"), 6],
+    [t("wish.text"), 20],
+    [t("wish.owner"), 6],
+    [t("wish.due"), 7],
+    [t("stop.state"), 5],
+    [t("wish.result"), 16],
+    [t("round.name"), 12],
+  ]
+  const rows = wishes.map(({ name, text, owner, dueDay, done, result, roundTitle }) => {
+    return [name, text, owner?.name ?? "", dueDay, t(done ? "wish.isDone" : "wish.isOpen"), result, roundTitle]
+  })
+  return { title: t("parts.wishes"), subtitle: "", landscape: true, blocks: [reportTable("", columns, rows)] }
+}

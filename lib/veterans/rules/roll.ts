@@ -1,0 +1,33 @@
+import { realDay } from "@/lib/kernel/when/days"
+import type { Veteran, VeteranDetails } from "../schema/veteran"
+import { homeKey, streetOf } from "./address"
+
+/** Whether somebody is on the roll on an ISO day, or joins it later. */
+export const isOnRoll = ({ memberId, diedOn, untilDay }: Veteran, day: string): boolean =>
+  memberId !== null && diedOn === null && (untilDay === null || untilDay >= day)
+
+/** Whether two people on the roll are each other's spouses, as far as their records say. */
+export const areSpouses = (a: Veteran, b: Veteran): boolean =>
+  a.spouse === b.name && (b.spouse === a.name || homeKey(a.address) === homeKey(b.address))
+
+/** The spouse whom a team may greet: never one who has died. */
+export const livingSpouse = (veteran: Veteran, all: readonly Veteran[]): string =>
+  veteran.standing === "spouse" || all.some((other) => other.diedOn !== null && areSpouses(veteran, other))
+    ? ""
+    : veteran.spouse
+
+/** After a move to another street, an area that was left as it stood is read from the address again. */
+export const areaAfterMove = (before: VeteranDetails, after: VeteranDetails): string =>
+  before.area === after.area && before.address !== "" && streetOf(before.address) !== streetOf(after.address)
+    ? ""
+    : after.area
+
+const BIRTH = /^((?:19|20)\d\d)(?:[-./年]? ?(\d{1,2})(?:[-./月]? ?(\d{1,2}))?)?[月日号]?年?$/u
+
+/** A date of birth as offices write it (1938.5, 1938年5月12日, 19380512) as an ISO year, month or day. Null when it is none. */
+export function birthOf(written: string): string | null {
+  if (written === "") return ""
+  const [, year, month, date] = BIRTH.exec(written.normalize("NFKC").trim()) ?? []
+  const day = year && realDay(Number(year), Number(month ?? 1), Number(date ?? 1))
+  return day ? day.slice(0, date ? 10 : month ? 7 : 4) : null
+}

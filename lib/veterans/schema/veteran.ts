@@ -1,0 +1,95 @@
+import { z } from "zod"
+import { calendarDay, idInput } from "@/lib/events/schema"
+import { FIELDS } from "@/lib/people/schema/fields"
+
+/** The id of the office's one roll. */
+export const ROLL_ID = "office"
+/** People on the roll, with those who have died or left. */
+export const MOST_VETERANS = 3000
+export const LONGEST_HEALTH = 2000
+
+/** 老干部, or 遗属: the surviving spouse of one. */
+export const STANDINGS = ["veteran", "spouse"] as const
+export type Standing = (typeof STANDINGS)[number]
+
+/** The texts that are kept of a veteran, each with its greatest length. Form, import and export follow this table. */
+export const TEXT_LIMITS = {
+  address: 120,
+  area: 40,
+  spouse: 40,
+  household: 200,
+  wishes: 300,
+  bring: 100,
+  papers: 100,
+  remark: 500,
+} as const
+const text = (most: number) => z.string().trim().max(most).default("")
+
+export const veteranDetails = z.object({
+  standing: z.enum(STANDINGS).default("veteran"),
+  /** As typed; `birthOf` reads it. */
+  bornOn: text(20),
+  address: text(TEXT_LIMITS.address),
+  area: text(TEXT_LIMITS.area),
+  spouse: text(TEXT_LIMITS.spouse),
+  household: text(TEXT_LIMITS.household),
+  wishes: text(TEXT_LIMITS.wishes),
+  bring: text(TEXT_LIMITS.bring),
+  papers: text(TEXT_LIMITS.papers),
+  remark: text(TEXT_LIMITS.remark),
+  ownWay: z.boolean().default(false),
+})
+export type VeteranDetails = z.output<typeof veteranDetails>
+export const TEXT_FIELDS = veteranDetails.omit({ standing: true, bornOn: true, ownWay: true }).keyof().options
+
+/** Somebody who is or was on the roll. It never holds their health remarks. Days are ISO days. */
+export type Veteran = VeteranDetails & {
+  readonly personId: string
+  readonly name: string
+  readonly phone: string
+  readonly sex: "MALE" | "FEMALE" | null
+  readonly post: string
+  readonly revision: number
+  /** Of their latest membership. Null: they have none any more, and are known only to a round. */
+  readonly memberId: string | null
+  readonly fromDay: string
+  readonly untilDay: string | null
+  readonly diedOn: string | null
+}
+
+export const perhapsId = z.string().max(64).default("")
+export const perhapsDay = z.union([z.literal(""), calendarDay]).default("")
+export const revision = z.int().min(0).max(1e9).default(0)
+
+/** Without `bodyId` a new body is made. */
+export const setUpRollAsk = z.object({ bodyId: perhapsId, keeperIds: z.array(idInput).max(200).default([]) })
+export const healthReadersAsk = z.object({ userIds: z.array(idInput).max(200).default([]) })
+
+export const oneVeteranAsk = z.object({ personId: idInput })
+/** Without `personId` the person is new. `namesake`: they are not one of those who have the same name. */
+export const veteranAsk = veteranDetails.extend({
+  personId: perhapsId,
+  revision,
+  name: FIELDS.name.input,
+  sex: z.preprocess((sex) => sex || null, FIELDS.sex.input),
+  post: FIELDS.post.input.default(""),
+  phone: FIELDS.phone.input.default(""),
+  namesake: z.boolean().default(false),
+})
+export const knownVeteransAsk = z.object({ personIds: z.array(idInput).max(500).default([]) })
+export const onRollAsk = oneVeteranAsk.extend({ onRoll: z.boolean() })
+/** `spouseName`: the spouse who stays on the roll; "" = nobody. */
+export const deathAsk = oneVeteranAsk.extend({
+  day: calendarDay,
+  spouseName: text(TEXT_LIMITS.spouse),
+  spousePhone: FIELDS.phone.input.default(""),
+})
+/** `seen`: the mark that the look gave. */
+export const healthAsk = oneVeteranAsk.extend({ text: text(LONGEST_HEALTH), seen: z.string().max(64) })
+
+/** What the address of the roll's page may say. */
+export const rollView = z.object({
+  q: z.string().trim().max(60).catch(""),
+  former: z.string().max(1).catch(""),
+  page: z.coerce.number().int().min(1).max(100_000).catch(1),
+})

@@ -1,0 +1,85 @@
+import type { z } from "zod"
+import { removeDeath, writeDeath } from "@/lib/directory/store/deaths"
+import { insertPerson } from "@/lib/directory/store/new-person"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { normaliseName } from "@/lib/names/rules/normalise"
+import { veteransOf } from "../queries/roll"
+import { areSpouses } from "../rules/roll"
+import { type deathAsk, type oneVeteranAsk, type Veteran, veteranDetails } from "../schema/veteran"
+import { type OpenRoll, onVeteran } from "./open"
+import { dropVeteran, enrol, hasRecords, moveOnRoll, writeVeteran } from "./veterans"
+import { dropWishes } from "./wishes"
+
+type DeathAsk = z.output<typeof deathAsk>
+
+/** Puts the surviving spouse on the roll, at the same address, unless they are on it. */
+async function keepSpouse(
+  open: OpenRoll,
+  late: Veteran,
+  { spouseName, spousePhone: phone }: DeathAsk,
+): Promise<Outcome<null>> {
+  const { tx, actor } = open
+  const name = normaliseName(spouseName)
+  const namesakes = await veteransOf(tx, { name })
+  if (namesakes.some((other) => areSpouses({ ...late, spouse: name }, other))) return accept(null)
+  const person = await insertPerson(tx, actor, {
+    name,
+    phone,
+    sex: null,
+    ethnicity: "",
+    unit: "",
+    post: "",
+    email: "",
+    namesake: true,
+  })
+  if (!person.ok)
+    return refuse({ ...person.refusal, input: person.refusal.code === "phone_wrong" ? "spousePhone" : "spouseName" })
+  const personId = person.value.id
+  const added = await enrol(open, [{ personId, name: person.value.name }])
+  if (!added.ok) return added
+  const shared = pick(late, ["address", "area", "household", "papers"])
+  await writeVeteran(tx, personId, veteranDetails.parse({ ...shared, standing: "spouse", spouse: late.name }))
+  const { id: survivorMemberId } = await tx.bodyMember.findFirstOrThrow({ where: { personId } })
+  const link = { survivorMemberId }
+  await tx.veteran.upsert({
+    where: { personId: late.personId },
+    create: { ...link, personId: late.personId },
+    update: link,
+  })
+  return accept(null)
+}
+
+/** Enters a death, or corrects its day. The person leaves every open round, and their cars are released. Refuses death_in_future. */
+export const recordDeath = (actor: Actor, ask: DeathAsk, now: Date) =>
+  onVeteran<null>(actor, ask.personId, now, async (open, veteran) => {
+    if (ask.day > open.today) return refuse({ code: "death_in_future", input: "day" })
+    if (veteran.diedOn !== ask.day) await writeDeath(open.tx, actor, veteran, ask.day)
+    // A visit that a closed round has left as a task must not remind anybody to call.
+    const dropped = await dropWishes(open, {
+      personId: ask.personId,
+      leftOver: true,
+      task: { status: { not: "DONE" } },
+    })
+    if (!dropped.ok) return dropped
+    return ask.spouseName === "" ? accept(null) : keepSpouse(open, veteran, ask)
+  })
+
+/**
+ * Takes back a death that was entered by mistake: the person is where they were in every round, and their cars are asked for again. A
+ * spouse who came on the roll with it goes again, or is only taken off it once something has been recorded of them.
+ */
+export const takeBackDeath = (actor: Actor, { personId }: z.output<typeof oneVeteranAsk>, now: Date) =>
+  onVeteran<null>(actor, personId, now, async (open, veteran) => {
+    const { tx } = open
+    if (veteran.diedOn === null) return accept(null)
+    await removeDeath(tx, actor, veteran)
+    const { survivorMemberId = "" } = (await tx.veteran.findUnique({ where: { personId } })) ?? {}
+    await tx.veteran.updateMany({ where: { personId }, data: { survivorMemberId: "" } })
+    const [spouse] = await veteransOf(tx, { memberships: { some: { id: survivorMemberId } } })
+    if (!spouse || spouse.diedOn) return accept(null)
+    if (await hasRecords(tx, spouse.personId)) return moveOnRoll(open, spouse, false)
+    await dropVeteran(open, spouse)
+    return accept(null)
+  })

@@ -1,0 +1,76 @@
+import type { AuditRecord } from "@/lib/audit/store"
+import { officeDay } from "@/lib/directory/queries/today"
+import type { BodyHead } from "@/lib/directory/schema/body"
+import { lockBody } from "@/lib/directory/store/bodies"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { veteranOf } from "../queries/roll"
+import { deskOf, type RoundDesk } from "../queries/round"
+import type { Round } from "../schema/round"
+import { ROLL_ID, type Veteran } from "../schema/veteran"
+import { syncRides } from "./rides"
+
+export type OpenRoll = {
+  readonly tx: Tx
+  readonly actor: Actor
+  readonly body: BodyHead
+  readonly now: Date
+  readonly today: string
+}
+
+/** Milliseconds for a write that may ask for hundreds of cars. */
+const LONGEST = 120_000
+
+export const personSubject = ({ personId, name }: Pick<Veteran, "personId" | "name">): AuditRecord["subject"] => ({
+  kind: "person",
+  id: personId,
+  title: name,
+})
+export const roundSubject = ({ id, title }: Pick<Round, "id" | "title">): AuditRecord["subject"] => ({
+  kind: "round",
+  id,
+  title,
+})
+
+/**
+ * Every write to the roll and its rounds runs here: in one transaction, under the lock of the roll's body. Afterwards the requests
+ * for cars follow whatever has changed. Refuses no_such_roll, also when the actor does not keep it.
+ */
+export const onRoll = <T>(actor: Actor, now: Date, work: (open: OpenRoll) => Promise<Outcome<T>>) =>
+  inTransaction<Outcome<T>>(
+    async (tx) => {
+      const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
+      const body = roll && (await lockBody(tx, actor, roll.bodyId, "keep"))
+      if (!body?.ok) return refuse({ code: "no_such_roll" })
+      const done = await work({ tx, actor, body: body.value, now, today: await officeDay(now, tx) })
+      if (done.ok) await syncRides(tx, actor, now)
+      return done
+    },
+    { timeoutMs: LONGEST },
+  )
+
+/** `onRoll` for one person. Refuses no_such_veteran. */
+export const onVeteran = <T>(
+  actor: Actor,
+  personId: string,
+  now: Date,
+  work: (open: OpenRoll, veteran: Veteran) => Promise<Outcome<T>>,
+) =>
+  onRoll<T>(actor, now, async (open) => {
+    const veteran = await veteranOf(open.tx, personId)
+    return veteran ? work(open, veteran) : refuse({ code: "no_such_veteran" })
+  })
+
+/** `onRoll` for one round that is open. Refusals: no_such_round, round_closed. */
+export const onRound = <T>(
+  actor: Actor,
+  roundId: string,
+  now: Date,
+  work: (open: OpenRoll, desk: RoundDesk) => Promise<Outcome<T>>,
+) =>
+  onRoll<T>(actor, now, async (open) => {
+    const desk = await deskOf(open.tx, roundId, now)
+    if (!desk) return refuse({ code: "no_such_round" })
+    return desk.facts.round.closed ? refuse({ code: "round_closed" }) : work(open, desk)
+  })

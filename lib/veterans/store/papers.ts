@@ -1,0 +1,79 @@
+import type { z } from "zod"
+import type { ReportPaper } from "@/lib/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/documents/store/report"
+import { openOffice } from "@/lib/events/store/office"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { roundsPage } from "../queries/pages"
+import { rollFor, veteransOf } from "../queries/roll"
+import { deskOf, type RoundDesk } from "../queries/round"
+import { lastWishesOf, wishesOf } from "../queries/wishes"
+import { cardsOf, onRoute, routeMark } from "../rules/cards"
+import { type PaperWords, rollPaper, roundPaper, roundsPaper, routesPaper, wishesPaper } from "../rules/papers"
+import { isOnRoll, livingSpouse } from "../rules/roll"
+import type { veteranPaperAsk } from "../schema/round"
+
+type PaperAsk = z.output<typeof veteranPaperAsk>
+/** `people`: the ids of the persons in it. */
+type Made = { report: ReportPaper; people: string[]; onceMade?: () => Promise<unknown> }
+
+const idsOf = (people: readonly { personId: string }[]): string[] => [
+  ...new Set(people.map(({ personId }) => personId)),
+]
+
+/** The routes of one team or of all. What was printed is noted, so that a later change can ask for a new print. */
+async function routes({ facts, lines }: RoundDesk, teamId: string, words: PaperWords): Promise<Made | null> {
+  const lastWishes = await lastWishesOf(db(), idsOf(facts.stops))
+  const chosen = facts.teams
+    .filter(({ id }) => teamId === "" || id === teamId)
+    .map((team) => ({ team, cards: onRoute(cardsOf(facts, lines, team.id, lastWishes)) }))
+  const people = idsOf(chosen.flatMap(({ cards }) => cards))
+  const onceMade = async (): Promise<void> => {
+    for (const { team, cards } of chosen)
+      await db().roundTeam.updateMany({
+        where: { id: team.id },
+        data: { printed: cards.length > 0 ? routeMark(cards) : "" },
+      })
+  }
+  return people.length > 0 ? { report: routesPaper(facts.round, chosen, words), people, onceMade } : null
+}
+
+async function paperOf(actor: Actor, ask: PaperAsk, zone: string, { now, locale }: PrintMoment): Promise<Made | null> {
+  const words = { t: wordsFor(locale, "veterans"), locale }
+  if (ask.paper === "roll") {
+    const all = await veteransOf(db())
+    const dead = all.filter(({ diedOn }) => diedOn !== null)
+    const living = all
+      .filter((veteran) => isOnRoll(veteran, dayOf(now, zone)))
+      .map((veteran) => (veteran.standing === "spouse" ? veteran : { ...veteran, spouse: livingSpouse(veteran, dead) }))
+    return { report: rollPaper(living, ask.format === "xlsx", words), people: idsOf(living) }
+  }
+  if (ask.paper === "wishes") {
+    const wishes = await wishesOf(db(), zone, {})
+    return { report: wishesPaper(wishes, words), people: idsOf(wishes) }
+  }
+  if (ask.paper === "rounds")
+    return { report: roundsPaper((await roundsPage(actor, null, now))?.rows ?? [], words), people: [] }
+  const desk = await deskOf(db(), ask.round, now)
+  if (!desk) return null
+  if (ask.paper === "routes") return routes(desk, ask.team, words)
+  return { report: roundPaper(desk.facts, desk.lines, words), people: idsOf(desk.lines.map(({ stop }) => stop)) }
+}
+
+/** A list or a route as PDF or workbook, read at this moment. Refusals: not_allowed, nothing_to_print. */
+export async function printVeteranPaper(
+  actor: Actor,
+  ask: PaperAsk,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  if (!(await rollFor(actor))) return refuse({ code: "not_allowed" })
+  const { zone } = await officeSettingsOf()
+  const made = await paperOf(actor, ask, zone, when)
+  if (!made) return refuse({ code: "nothing_to_print" })
+  return handOutReport(actor, { id: await openOffice(), zone }, { ...made, format: ask.format }, when)
+}

@@ -1,0 +1,39 @@
+import type { OpenedLink } from "@/lib/directory/queries/standing-links"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Received } from "@/lib/kernel/offline"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { teamOfLink } from "../queries/own"
+import { deskOf } from "../queries/round"
+import { type TeamDeed, WISH_DAYS } from "../schema/round"
+import { onRoll } from "./open"
+import { writeResult } from "./stops"
+import { writeWish } from "./wishes"
+
+/**
+ * Takes an entry of a team's phone, once. A visit counts although the office has given the stop to another team meanwhile, and a wish
+ * although the round has been closed. Refusals: no_such_team, not_in_round, round_closed, and as `writeResult`.
+ */
+export async function takeDeed(
+  link: OpenedLink,
+  teamId: string,
+  { nonce, deed }: Received<TeamDeed>,
+  now: Date,
+): Promise<Outcome<null>> {
+  // The holder has no account: `teamOfLink` decides what they may do, and the audit log has their name.
+  const holder: Actor = { kind: "system", name: link.name }
+  return onRoll<null>(holder, now, async (open) => {
+    const team = await teamOfLink(link, teamId, open.tx)
+    const desk = team && (await deskOf(open.tx, team.roundId, now))
+    if (!team?.leaderId || !desk) return refuse({ code: "no_such_team" })
+    const { roundId, leaderId: ownerId } = team
+    if ((await open.tx.roundEntry.createMany({ data: { nonce, roundId }, skipDuplicates: true })).count === 0)
+      return accept(null)
+    const { round, stops, veterans } = desk.facts
+    const veteran = veterans.find(({ personId }) => personId === deed.personId)
+    if (!veteran || !stops.some(({ personId }) => personId === deed.personId)) return refuse({ code: "not_in_round" })
+    if (deed.kind === "wish")
+      return writeWish(open, veteran, { text: deed.text, ownerId, roundId, dueDay: dayAfter(open.today, WISH_DAYS) })
+    return round.closed ? refuse({ code: "round_closed" }) : writeResult(open, desk, deed)
+  })
+}

@@ -1,0 +1,200 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/audit/store"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { roundOf } from "../queries/round"
+import { daysBetween, minutesOf } from "../rules/days"
+import { madeOn, nextRound } from "../rules/repeat"
+import { MOST_ROUND_DAYS, type oneRoundAsk, type Round, type roundAsk } from "../schema/round"
+import { ROLL_ID } from "../schema/veteran"
+import { type OpenRoll, onRoll, onRound, roundSubject } from "./open"
+import { dropWishes, writeWish } from "./wishes"
+
+type RoundAsk = z.output<typeof roundAsk>
+type OneRound = z.output<typeof oneRoundAsk>
+
+/** As many of those who are missing as a refusal names. */
+const NAMED = 5
+const SETTINGS = [
+  "scope",
+  "repeat",
+  "title",
+  "fromDay",
+  "untilDay",
+  "everyDay",
+  "stopMinutes",
+  "destination",
+  "bring",
+] as const
+
+/** The columns of a form. Refusals: round_days_wrong, round_hours_wrong, round_without_place. */
+function readForm(ask: RoundAsk) {
+  const days = daysBetween(ask.fromDay, ask.untilDay) + 1
+  const most = ask.repeat === "week" ? 7 : ask.repeat === "month" ? 31 : MOST_ROUND_DAYS
+  if (days < 1 || days > most) return refuse({ code: "round_days_wrong", input: "untilDay", most })
+  const startMinute = minutesOf(ask.start)
+  const endMinute = minutesOf(ask.end)
+  const isCheckUp = ask.kind === "checkUp"
+  const fits = isCheckUp
+    ? endMinute >= startMinute && endMinute + ask.stopMinutes < DAY
+    : endMinute >= startMinute + ask.stopMinutes
+  if (!fits) return refuse({ code: "round_hours_wrong", input: "end" })
+  if (isCheckUp && ask.destination === "") return refuse({ code: "round_without_place", input: "destination" })
+  return accept({ ...pick(ask, SETTINGS), startMinute, endMinute })
+}
+
+const shown = ({ title, fromDay, untilDay }: Pick<Round, "title" | "fromDay" | "untilDay">) => ({
+  title,
+  from: fromDay,
+  to: untilDay,
+})
+
+const createRound = (actor: Actor, ask: RoundAsk, now: Date) =>
+  onRoll<{ roundId: string }>(actor, now, async ({ tx }) => {
+    const read = readForm(ask)
+    if (!read.ok) return read
+    if ((await tx.round.count({ where: pick(ask, ["title", "fromDay"]) })) > 0)
+      return refuse({ code: "round_exists", input: "title" })
+    const round = await tx.round.create({ data: { ...read.value, kind: ask.kind, rollId: ROLL_ID } })
+    await writeAudit(tx, actor, { action: "round.create", subject: roundSubject(round), after: shown(round) })
+    return accept({ roundId: round.id })
+  })
+
+const changeRound = (actor: Actor, ask: RoundAsk, now: Date) =>
+  onRound<{ roundId: string }>(actor, ask.roundId, now, async ({ tx }, { facts: { round }, lines }) => {
+    const read = readForm({ ...ask, kind: round.kind })
+    if (!read.ok) return read
+    if (round.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    const roundId = round.id
+    const { fromDay, untilDay, scope, startMinute } = read.value
+    await tx.round.update({ where: { id: roundId }, data: { ...read.value, lastPlan: [], revision: { increment: 1 } } })
+    // Stops on days that the round gives up are planned anew. One that was moved beyond its days by hand stays.
+    const formerDays = { gte: round.fromDay, lte: round.untilDay }
+    await tx.roundStop.updateMany({
+      where: { roundId, result: "", day: formerDays, OR: [{ day: { lt: fromDay } }, { day: { gt: untilDay } }] },
+      data: { teamId: null, day: "", minute: null },
+    })
+    const shift = startMinute - round.startMinute
+    await tx.roundStop.updateMany({
+      where: { roundId, result: "", minute: { gte: -shift, lt: DAY - shift } },
+      data: { minute: { increment: shift } },
+    })
+    if (scope === "picked" && round.scope !== "picked")
+      await tx.roundStop.createMany({
+        data: lines.map(({ stop: { personId } }) => ({ roundId, personId })),
+        skipDuplicates: true,
+      })
+    await writeAudit(tx, actor, {
+      action: "round.update",
+      subject: roundSubject(round),
+      before: shown(round),
+      after: shown(ask),
+    })
+    return accept({ roundId })
+  })
+
+/** Makes a round or changes it. The arrivals at a check-up move with its first. Refusals: as `readForm`, round_exists, changed_meanwhile. */
+export const saveRound = (actor: Actor, ask: RoundAsk, now: Date) =>
+  (ask.roundId ? changeRound : createRound)(actor, ask, now)
+
+/** Deletes a round in which nobody has been visited, and releases its cars. Its wishes stay. Refuses round_has_visits. */
+export const deleteRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
+  onRound<null>(actor, roundId, now, async ({ tx }, { facts: { round, stops } }) => {
+    if (stops.some(({ result }) => result === "visited")) return refuse({ code: "round_has_visits" })
+    await tx.round.delete({ where: { id: roundId } })
+    await writeAudit(tx, actor, { action: "round.delete", subject: roundSubject(round), before: shown(round) })
+    return accept(null)
+  })
+
+/** Makes the round that follows, once, with the same teams and the same picked people. */
+async function makeNext({ tx, actor, today }: OpenRoll, roundId: string): Promise<void> {
+  const row = await tx.round.findFirst({
+    where: { id: roundId, followed: false },
+    include: { teams: { orderBy: { id: "asc" } }, stops: true },
+  })
+  const next = row && nextRound(roundOf(row), today)
+  if (!row || !next) return
+  await tx.round.update({ where: { id: roundId }, data: { followed: true } })
+  if ((await tx.round.count({ where: pick(next, ["title", "fromDay"]) })) > 0) return
+  const made = await tx.round.create({
+    data: { ...pick(row, [...SETTINGS, "rollId", "kind", "startMinute", "endMinute"]), ...next },
+  })
+  for (const team of row.teams)
+    await tx.roundTeam.create({ data: { ...pick(team, ["name", "leaderId", "others"]), roundId: made.id } })
+  if (row.scope === "picked")
+    await tx.roundStop.createMany({ data: row.stops.map(({ personId }) => ({ personId, roundId: made.id })) })
+  await writeAudit(tx, actor, { action: "round.create", subject: roundSubject(made), after: shown(made) })
+}
+
+/**
+ * Closes a round and keeps its roll as it stands. Each stop that is still arranged becomes a task of its responsible person, and keeps
+ * its car. A round that recurs is followed by its next. Refuses round_missing with the names.
+ */
+export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
+  onRound<null>(actor, roundId, now, async (open, { facts: { round }, lines }) => {
+    const { tx } = open
+    const missing = lines.filter(({ state }) => state === "missing").map(({ veteran }) => veteran.name)
+    if (missing.length > 0)
+      return refuse({ code: "round_missing", count: missing.length, names: missing.slice(0, NAMED) })
+    for (const { veteran, stop, team } of lines.filter(({ state }) => state === "arranged")) {
+      const text = wordsFor(DEFAULT_LOCALE, "veterans")("wish.leftOver", { title: round.title, name: veteran.name })
+      const made = await writeWish(open, veteran, {
+        text,
+        roundId,
+        ownerId: team?.leader?.personId ?? "",
+        dueDay: stop.day,
+        leftOver: true,
+      })
+      if (!made.ok) return made
+    }
+    await tx.roundStop.updateMany({
+      where: { roundId, personId: { in: lines.map(({ stop }) => stop.personId) } },
+      data: { counted: true },
+    })
+    await tx.round.update({ where: { id: roundId }, data: { closedAt: now, lastPlan: [] } })
+    await writeAudit(tx, actor, {
+      action: "round.close",
+      subject: roundSubject(round),
+      after: { people: lines.length },
+    })
+    await makeNext(open, roundId)
+    return accept(null)
+  })
+
+/** Opens a closed round again. It follows the roll of today. Of the tasks that closing made, open ones are deleted and finished ones count as visits. */
+export const reopenRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
+  onRoll<null>(actor, now, async (open) => {
+    const { tx } = open
+    const round = await tx.round.findUnique({ where: { id: roundId } })
+    if (!round) return refuse({ code: "no_such_round" })
+    if (!round.closedAt) return accept(null)
+    const finished = { wishes: { some: { roundId, leftOver: true, task: { status: "DONE" as const } } } }
+    await tx.roundStop.updateMany({ where: { roundId, result: "", person: finished }, data: { result: "visited" } })
+    await tx.roundStop.updateMany({ where: { roundId }, data: { counted: false } })
+    await tx.round.update({ where: { id: roundId }, data: { closedAt: null } })
+    await writeAudit(tx, actor, { action: "round.reopen", subject: roundSubject(round) })
+    return dropWishes(open, { roundId, leftOver: true, task: { status: { not: "DONE" } } })
+  })
+
+/**
+ * Makes the recurring rounds that are due although the one before is not closed. The requests for cars then also follow what was
+ * changed outside these pages: a member removed in the directory, or a person erased.
+ */
+export async function keepRounds(now: Date): Promise<Outcome<null>> {
+  if ((await db().round.count()) === 0) return accept(null)
+  return onRoll<null>(THE_PROGRAM, now, async (open) => {
+    const begun = await open.tx.round.findMany({
+      where: { followed: false, repeat: { not: "none" }, fromDay: { lte: open.today } },
+    })
+    for (const row of begun) {
+      const next = nextRound(roundOf(row), open.today)
+      if (next && madeOn(next) <= open.today) await makeNext(open, row.id)
+    }
+    return accept(null)
+  })
+}

@@ -1,0 +1,171 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import type { RoundDesk } from "../queries/round"
+import { areaOf } from "../rules/address"
+import { minutesOf } from "../rules/days"
+import { blankStop, type RoundLine } from "../rules/lines"
+import { isOnRoll } from "../rules/roll"
+import { moveStop, shareOut, unplanned } from "../rules/share-out"
+import {
+  type arrangeStopAsk,
+  type markStopAsk,
+  type oneRoundAsk,
+  type Placement,
+  type pickPeopleAsk,
+  placements,
+  type shareOutAsk,
+} from "../schema/round"
+import { type OpenRoll, onRound, roundSubject } from "./open"
+import { syncRides } from "./rides"
+
+async function writePlacements(tx: Tx, roundId: string, changed: readonly Placement[]): Promise<void> {
+  await tx.roundStop.createMany({ data: changed.map(({ personId }) => ({ roundId, personId })), skipDuplicates: true })
+  await tx.$executeRaw`
+    UPDATE "RoundStop" stop SET ("teamId", day, position, minute, result) = (given."teamId", given.day, given.position, given.minute, given.result),
+      note = CASE WHEN given.result = stop.result THEN stop.note ELSE '' END,
+      "resultBy" = CASE WHEN given.result = stop.result THEN stop."resultBy" ELSE '' END
+    FROM jsonb_populate_recordset(NULL::"RoundStop", ${JSON.stringify(changed)}::jsonb) given
+    WHERE stop."roundId" = ${roundId} AND stop."personId" = given."personId"`
+}
+
+/** Writes a change of the plan, and keeps what it replaces for `undoPlan`. */
+async function replan(tx: Tx, { facts: { round, stops } }: RoundDesk, changed: readonly Placement[]): Promise<void> {
+  const stopOf = new Map(stops.map((stop) => [stop.personId, stop]))
+  const lastPlan = placements.parse(changed.map(({ personId }) => stopOf.get(personId) ?? blankStop(personId)))
+  await writePlacements(tx, round.id, changed)
+  await tx.round.update({ where: { id: round.id }, data: { lastPlan } })
+}
+
+/** Refusals: veteran_dead, not_in_round. */
+function lineOf({ facts, lines }: RoundDesk, personId: string): Outcome<RoundLine> {
+  const line = lines.find(({ stop }) => stop.personId === personId)
+  const { name = "", diedOn } = facts.veterans.find((veteran) => veteran.personId === personId) ?? {}
+  return line ? accept(line) : diedOn ? refuse({ code: "veteran_dead", name }) : refuse({ code: "not_in_round" })
+}
+
+/** Shares the stops among teams and days. Refusals: round_without_teams, round_days_over, nothing_to_share_out, round_without_time. */
+export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof shareOutAsk>, now: Date) =>
+  onRound<null>(actor, roundId, now, async ({ tx }, desk) => {
+    const { facts, lines, days } = desk
+    if (!facts.teams.some(({ leader }) => leader)) return refuse({ code: "round_without_teams" })
+    if (days.length === 0) return refuse({ code: "round_days_over" })
+    const changed = shareOut(facts, lines, days, anew)
+    if (changed.length === 0)
+      return lines.some(({ why }) => why === "unplanned")
+        ? refuse({ code: "round_without_time" })
+        : refuse({ code: "nothing_to_share_out" })
+    await replan(tx, desk, changed)
+    await writeAudit(tx, actor, {
+      action: "round.share_out",
+      subject: roundSubject(facts.round),
+      after: { people: changed.length },
+    })
+    return accept(null)
+  })
+
+/** Takes back the last sharing out or move, except where a result has been reported since. Refuses no_plan_to_undo. */
+export const undoPlan = (actor: Actor, { roundId }: z.output<typeof oneRoundAsk>, now: Date) =>
+  onRound<null>(actor, roundId, now, async ({ tx }, { facts: { round, stops } }) => {
+    const before = placements.parse((await tx.round.findUniqueOrThrow({ where: { id: roundId } })).lastPlan)
+    if (before.length === 0) return refuse({ code: "no_plan_to_undo" })
+    const open = new Set(stops.filter(({ result }) => result === "").map(({ personId }) => personId))
+    const restored = before
+      .filter(({ personId }) => open.has(personId))
+      .map((stop) => (stop.result === "visited" ? { ...stop, result: "" as const } : stop))
+    await writePlacements(tx, roundId, restored)
+    await tx.round.update({ where: { id: roundId }, data: { lastPlan: [] } })
+    await writeAudit(tx, actor, {
+      action: "round.undo_plan",
+      subject: roundSubject(round),
+      after: { people: restored.length },
+    })
+    return accept(null)
+  })
+
+/**
+ * Moves one stop to a team, a day, a place in the order or another address, or out of the plan. Somebody who had declined is expected
+ * again. Refusals: as `lineOf`, no_such_team, stop_day_wrong, stop_time_missing, and those of the request for its car.
+ */
+export const arrangeStop = (actor: Actor, ask: z.output<typeof arrangeStopAsk>, now: Date) =>
+  onRound<null>(actor, ask.roundId, now, async ({ tx, today }, desk) => {
+    const { roundId, personId, teamId, day, number, time, address } = ask
+    const { round, teams, places } = desk.facts
+    const found = lineOf(desk, personId)
+    if (!found.ok) return found
+    const { veteran, stop, ride, state } = found.value
+    const team = teams.find(({ id }) => id === teamId)
+    if (teamId && !team) return refuse({ code: "no_such_team" })
+    if (team && (day === "" || (day < today && state !== "visited")))
+      return refuse({ code: "stop_day_wrong", input: "day" })
+    const isCheckUp = round.kind === "checkUp"
+    if (team && isCheckUp && time === "") return refuse({ code: "stop_time_missing", input: "time" })
+    const line = address ? { ...found.value, address, area: areaOf(address, "", places) } : found.value
+    const move = { teamId, day, number, minute: isCheckUp && time ? minutesOf(time) : null }
+    await replan(tx, desk, team ? moveStop(desk.facts, desk.lines, line, move) : [unplanned(line)])
+    // Where the dispatcher has declined the request, arranging the stop asks again.
+    await tx.roundStop.updateMany({
+      where: { roundId, personId },
+      data: { address, asked: ride || stop.day === "" ? undefined : "again" },
+    })
+    await writeAudit(tx, actor, {
+      action: "round.arrange",
+      subject: roundSubject(round),
+      before: { group: found.value.team?.name ?? "", time: stop.day },
+      after: { name: veteran.name, group: team?.name ?? "", time: team ? day : "" },
+    })
+    const refusal = (await syncRides(tx, actor, now)).get(personId)
+    return refusal ? refuse(refusal) : accept(null)
+  })
+
+const RESULT_ACTIONS = {
+  "": "round.result_undo",
+  visited: "round.visited",
+  declined: "round.declined",
+  notMet: "round.not_met",
+} as const
+
+/** Writes what came of a stop, or takes that back. Refusals: as `lineOf`; stop_changed when somebody else has reported otherwise. */
+export async function writeResult(
+  { tx, actor }: OpenRoll,
+  desk: RoundDesk,
+  { personId, result, was, note }: Omit<z.output<typeof markStopAsk>, "roundId">,
+): Promise<Outcome<null>> {
+  const line = lineOf(desk, personId)
+  if (!line.ok) return line
+  const { veteran, stop } = line.value
+  if (stop.result !== was && stop.result !== result) return refuse({ code: "stop_changed", name: veteran.name })
+  if (stop.result === result && (stop.result !== was || stop.note === note)) return accept(null)
+  const key = { roundId: desk.facts.round.id, personId }
+  const data = { result, note: result === "" ? "" : note, resultBy: result === "" ? "" : actor.name }
+  await tx.roundStop.upsert({ where: { roundId_personId: key }, create: { ...key, ...data }, update: data })
+  await writeAudit(tx, actor, {
+    action: RESULT_ACTIONS[result],
+    subject: roundSubject(desk.facts.round),
+    after: { name: veteran.name },
+  })
+  return accept(null)
+}
+
+export const markStop = (actor: Actor, ask: z.output<typeof markStopAsk>, now: Date) =>
+  onRound<null>(actor, ask.roundId, now, (open, desk) => writeResult(open, desk, ask))
+
+/** Says whom a round of picked people is for. Somebody of whom a result has been reported stays. Refuses no_such_veteran. */
+export const pickPeople = (actor: Actor, { roundId, personIds }: z.output<typeof pickPeopleAsk>, now: Date) =>
+  onRound<null>(actor, roundId, now, async ({ tx, today }, { facts: { round, veterans }, lines }) => {
+    if (round.scope !== "picked") return refuse({ code: "changed_meanwhile" })
+    const living = new Set(veterans.filter((veteran) => isOnRoll(veteran, today)).map(({ personId }) => personId))
+    if (personIds.some((id) => !living.has(id))) return refuse({ code: "no_such_veteran" })
+    const dropped = lines.map(({ stop }) => stop.personId).filter((id) => !personIds.includes(id))
+    await tx.roundStop.deleteMany({ where: { roundId, result: "", personId: { in: dropped } } })
+    await tx.roundStop.createMany({ data: personIds.map((personId) => ({ roundId, personId })), skipDuplicates: true })
+    await writeAudit(tx, actor, {
+      action: "round.update",
+      subject: roundSubject(round),
+      before: { people: lines.length },
+      after: { people: personIds.length },
+    })
+    return accept(null)
+  })

@@ -1,0 +1,66 @@
+import { calendarDay } from "@/lib/events/schema"
+import { choice, code, contact, day, id, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+import { STANDINGS } from "./schema/veteran"
+
+const office = { belongsTo: "office" } as const
+const ofPerson = { ...office, ignoresChange: "It belongs to no event, and a late change is about one event." }
+
+export const veteranTables = {
+  VeteranRoll: localTable({ id, bodyId: of("Body") }, { ...office, unique: [["bodyId"]] }),
+  Veteran: localTable(
+    {
+      personId: of("Person"),
+      standing: choice(STANDINGS),
+      bornOn: personal(),
+      address: contact(),
+      area: label(),
+      spouse: personal(),
+      household: personal(),
+      wishes: personal(),
+      bring: personal(),
+      papers: personal(),
+      remark: personal(),
+    },
+    { ...ofPerson, key: ["personId"], internal: "ownWay survivorMemberId revision" },
+  ),
+  HealthRemark: localTable({ id, personId: of("Person"), text: personal() }, ofPerson),
+  HealthReader: localTable({ userId: of("User"), rollId: of("VeteranRoll") }, { ...office, key: ["userId"] }),
+  Round: localTable(
+    {
+      id,
+      rollId: of("VeteranRoll"),
+      title: prose(),
+      fromDay: day(calendarDay),
+      untilDay: day(calendarDay),
+      destination: label(),
+      bring: prose(),
+    },
+    {
+      ...office,
+      internal: "kind scope repeat everyDay startMinute endMinute stopMinutes followed lastPlan closedAt revision",
+    },
+  ),
+  RoundTeam: localTable(
+    { id, roundId: of("Round"), name: label(), leaderId: perhaps("Person"), others: prose() },
+    { ...ofPerson, unique: [["roundId", "name"]], internal: "printed" },
+  ),
+  RoundStop: localTable(
+    {
+      id,
+      roundId: of("Round"),
+      personId: of("Person"),
+      teamId: perhaps("RoundTeam"),
+      day: day(calendarDay),
+      address: contact(),
+      note: prose(),
+      resultBy: personal(),
+    },
+    { ...ofPerson, unique: [["roundId", "personId"]], internal: "position minute result asked counted" },
+  ),
+  VeteranWish: localTable(
+    { id, personId: of("Person"), taskId: of("Task"), roundId: perhaps("Round") },
+    { ...ofPerson, unique: [["taskId"]], internal: "leftOver" },
+  ),
+  RoundEntry: localTable({ nonce: code(), roundId: of("Round") }, { ...office, key: ["nonce"] }),
+}
