@@ -14,6 +14,7 @@ import { lastSession } from "./parts/last-session"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { thisWeek } from "./parts/this-week"
+import { veterans } from "./parts/veterans"
 
 /** Each part may use what those before it have made. To add one, write its file in parts/ and name it here. */
 const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
@@ -24,6 +25,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   comingSession,
   thisWeek,
   officeDuty,
+  veterans,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

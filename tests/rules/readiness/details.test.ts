@@ -41,6 +41,12 @@ const EVENT = ground("event", cleanEvent, FAULTS, (event) => event, rounds(8, 16
 const GROUNDS = [
   EVENT,
   ground("day", cleanDay, DAY_FAULTS, (day) => day),
+  ground(
+    "deaths",
+    () => ({ dead: [] as { id: string; name: string }[] }),
+    { dead_on_list: ({ dead }, n) => dead.push({ id: `p${n}`, name: "赵德厚" }) },
+    (facts) => facts,
+  ),
   ground("notices", cleanNotices, NOTICE_FAULTS, (event) => event),
   ground("schedule", cleanSchedule, SCHEDULE_FAULTS, (schedule) => schedule),
   ground("seats", cleanSeats, SEAT_FAULTS, seatFacts),

@@ -29,6 +29,7 @@ import { meetingLines } from "@/lib/small-meetings/queries/list"
 import { myTasks } from "@/lib/tasks/queries/tasks"
 import { todayFor } from "@/lib/today/queries/today"
 import { callListFor } from "@/lib/units/queries/calls"
+import { roundsPage } from "@/lib/veterans/queries/pages"
 import { votingFor } from "@/lib/votes/queries"
 import { freshDatabase } from "@/tests/support/database"
 
@@ -78,6 +79,8 @@ test("the office's pages have something to show", async () => {
     attendance: across?.meetings,
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
+    checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
+    closedRounds: (await roundsPage(actor, 1, now))?.rows.filter(({ round }) => round.closed),
   }
   for (const [page, rows] of Object.entries(pages)) expect.soft(rows?.length, page).toBeGreaterThan(0)
   const bodies = (await bodyLines(actor, now))?.filter(({ members, meetings }) => members > 0 && meetings > 0)

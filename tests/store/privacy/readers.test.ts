@@ -102,6 +102,8 @@ function variantsOf(path: string): Asked[] {
     "/api/events/[eventId]/documents/letter": [{ search: `letterId=${event.letterId}` }],
     "/feeds/[token]/calendar.ics": [{ params: { token: event.feedToken } }],
     "/s/[token]": [{ params: { token: event.standingToken } }],
+    "/s/[token]/teams/[teamId]": [{ params: { token: event.standingToken } }],
+    "/veterans/paper": papers(["round", "routes", "wishes"], `round=${event.params.roundId}&format=xlsx`),
     "/s/[token]/calendar.ics": [{ params: { token: event.standingToken } }],
     "app/(office)/help/[page]/page.tsx": [{ params: { page: "today" } }],
     "/directory/find": [{ search: "q=赵" }],

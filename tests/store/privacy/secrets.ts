@@ -12,6 +12,7 @@ import { draftRunSheet } from "@/lib/run-sheet/store/edit"
 import { makeUser } from "@/tests/support/users"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
+import { roundWithSecrets } from "./veteran-secrets"
 
 export const READERS = [
   "administrator",
@@ -41,6 +42,8 @@ export const SECRETS = {
   enteredReason: { text: "化疗期间", for: RUNS },
   incidentLog: { text: "癫痫发作", for: RUNS },
   photograph: { text: "photograph-of-patient", for: RUNS },
+  homeAddress: { text: "槐树巷7号", for: RUNS },
+  healthRemark: { text: "装有起搏器", for: [] },
   typedFigure: { text: "73915", for: [] },
 } as const satisfies Record<string, { text: string; for: readonly Reader[] }>
 
@@ -128,7 +131,9 @@ export async function eventWithSecrets() {
   const holder = await db().participation.findUniqueOrThrow({ where: { id: idOf("张三") }, select: { personId: true } })
   accepted(await issueStandingLink(organiser, holder, later(0)))
   const [standing] = await standingLinksFor(organiser, holder)
+  const veteran = { address: SECRETS.homeAddress.text, health: SECRETS.healthRemark.text }
   const ids = {
+    ...(await roundWithSecrets(organiser.id, personId, holder.personId, veteran)),
     bodyId,
     personId,
     eventId,

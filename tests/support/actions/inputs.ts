@@ -12,6 +12,7 @@ import { roomInputs } from "./inputs-rooms"
 import { seatingInputs } from "./inputs-seating"
 import { smallMeetingInputs } from "./inputs-small-meetings"
 import { startInputs } from "./inputs-start"
+import { veteranInputs } from "./inputs-veterans"
 import type { Visitor } from "./world"
 
 /**
@@ -35,6 +36,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...accountInputs,
   ...peopleInputs,
   ...directoryInputs,
+  ...veteranInputs,
   ...meetingInputs,
   ...seatingInputs,
   ...roomInputs,

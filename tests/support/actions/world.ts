@@ -9,6 +9,7 @@ import { sessionPlan } from "@/tests/support/paper-session"
 import { asOwner } from "../database"
 import { makeDirectoryWorld } from "./directory-world"
 import { makeRoomsWorld } from "./rooms-world"
+import { makeVeteransWorld } from "./veterans-world"
 
 const EMPTY_PLAN = planFormat.freeze(sessionPlan([], bigHall(1, 2)))
 
@@ -272,6 +273,7 @@ export async function makeWorld(): Promise<void> {
   await makePaperwork()
   await makeLinks()
   await makeDirectoryWorld(ORGANISER)
+  await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })
 }
 

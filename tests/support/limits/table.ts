@@ -38,6 +38,8 @@ import { MOST_TASKS } from "@/lib/tasks/store/write"
 import { KEPT_ROWS_MB } from "@/lib/undo-steps/schema/removed"
 import { MOST_RECEIPT_LINES } from "@/lib/units/queries/units"
 import { MAX_ROW, MAX_SEATS } from "@/lib/venues/rules/check/limits"
+import { MOST_ROUND_DAYS, MOST_TEAMS } from "@/lib/veterans/schema/round"
+import { MOST_VETERANS } from "@/lib/veterans/schema/veteran"
 
 /** A line of docs/limits.md. Every figure comes from the constant that the code obeys. */
 export type InputLimit = { input: string; size?: string; rows?: string; nesting?: string; rate?: string }
@@ -141,6 +143,8 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "Contingency plans", rows: n`${MOST_PLANS}, with ${MOST_NOTES} comments each` },
     { input: "A duty roster", rows: n`${MOST_SHIFTS} shifts; in the office's roster, only those to come count` },
+    { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
+    { input: "A round", rows: n`${MOST_ROUND_DAYS} days, ${MOST_TEAMS} teams` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
   ],
   Requests: [

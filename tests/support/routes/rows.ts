@@ -24,6 +24,9 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /directory/find": { stranger: 401 },
   "GET /s/[token]": { stranger: 404, params: { token: link } },
   "GET /s/[token]/[eventId]": { stranger: 404, params: { token: link, eventId } },
+  "GET /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
+  "POST /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
+  "GET /veterans/paper": { stranger: 401, search: "?paper=roll&format=xlsx" },
   "GET /s/[token]/calendar.ics": { stranger: 404, params: { token: link } },
   "GET /events/[eventId]/schedule/export/[format]": {
     stranger: 401,

@@ -2,7 +2,7 @@ import { PEOPLE_FIELDS } from "@/lib/people/rules/import/fields"
 import type { FieldSpec } from "@/lib/sheets/sheet"
 
 /** The columns that the import of people reads. */
-export const PERSON_COLUMNS = ["name", "sex", "phone", "unit", "post"] as const
+export const PERSON_COLUMNS = ["listNumber", "name", "sex", "phone", "unit", "post"] as const
 
 /** A name or a phone under one of these headings is somebody else's. */
 const OF_OTHERS = ["配偶", "老伴", "家属", "亲属", "子女", "联系人", "已故", "逝者"]

@@ -1,0 +1,305 @@
+import { beforeAll, expect, test } from "vitest"
+import { requestsOfOrigin } from "@/lib/cars/queries/requests"
+import { cancelRequest } from "@/lib/cars/store/requests"
+import { membersOn } from "@/lib/directory/queries/bodies"
+import { standingLinkByToken, standingLinksFor } from "@/lib/directory/queries/standing-links"
+import { issueStandingLink, revokeStandingLink } from "@/lib/directory/store/standing-links"
+import { documentAsk } from "@/lib/documents/schema"
+import { printDocument } from "@/lib/documents/store/print"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { stampOf } from "@/lib/kernel/zoned"
+import { noticeInput } from "@/lib/notices/schema"
+import { drainOutbox } from "@/lib/notices/store/drain"
+import { sendNotice } from "@/lib/notices/store/send"
+import { db, inTransaction } from "@/lib/platform/db"
+import { heldAbout } from "@/lib/privacy/queries/held"
+import { eraseUnlisted } from "@/lib/privacy/store/erase"
+import { installation } from "@/lib/veterans/queries/dead-on-list"
+import { previewRoll } from "@/lib/veterans/queries/import"
+import { ownRounds, teamView } from "@/lib/veterans/queries/own"
+import { rollPage, roundPage, veteranPage } from "@/lib/veterans/queries/pages"
+import { veteransOf } from "@/lib/veterans/queries/roll"
+import { waiting } from "@/lib/veterans/queries/waiting"
+import { tallyOf } from "@/lib/veterans/rules/lines"
+import { arrangeStopAsk, roundAsk, teamDeed, USUAL_ROUND, veteranPaperAsk } from "@/lib/veterans/schema/round"
+import { deathAsk, rollView, veteranAsk } from "@/lib/veterans/schema/veteran"
+import { recordDeath, takeBackDeath } from "@/lib/veterans/store/deaths"
+import { lookAtHealth, saveHealth, saveHealthReaders } from "@/lib/veterans/store/health"
+import { importRoll } from "@/lib/veterans/store/import"
+import { printVeteranPaper } from "@/lib/veterans/store/papers"
+import { takeDeed } from "@/lib/veterans/store/phone"
+import { setUpRoll } from "@/lib/veterans/store/roll"
+import { closeRound, deleteRound, keepRounds, reopenRound, saveRound } from "@/lib/veterans/store/rounds"
+import { arrangeStop, markStop, shareOutRound, undoPlan } from "@/lib/veterans/store/stops"
+import { saveTeam } from "@/lib/veterans/store/teams"
+import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
+import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { makeUser } from "@/tests/support/users"
+import { accepted, codeOf, NOW, published } from "../publishing/flow"
+import { type SmallSession, smallSession } from "../publishing/session"
+
+freshDatabase()
+
+const HEALTH = "装有心脏起搏器"
+const LIST = `云溪县离退休干部花名册
+序号,姓 名,性别,出生年月,原职务,家庭住址,联系电话,配偶姓名,家属电话,身体状况,备注
+1,赵德厚,男,1938.5,副主任,和平街12号,13900007101,孙玉兰,13800001111,${HEALTH},
+2,钱秀英,女,1941年3月,调研员,同上,,,,,
+3,李守信,男,,主任,文昌路8号,13900007103,,,,
+4,周桂芳,女,,,建设路3号,13900007104,,,,遗属
+5,吴长庚,男,,,建设路9号,,,,,2025年3月去世
+合计,5人`
+const when = { now: NOW, locale: "zh-CN" } as const
+
+let session: SmallSession
+let keeper: UserActor
+let administrator: UserActor
+let leaderId: string
+
+const fileOf = (text: string) => ({ file: { name: "名册.csv", bytes: new TextEncoder().encode(text) }, choices: null })
+const statuses = async (text: string, actor = keeper) =>
+  accepted(await previewRoll(actor, fileOf(text), NOW)).rows.map(({ status }) => status)
+const named = async (name: string) => (await veteransOf(db(), { name }))[0]
+const idOf = async (name: string): Promise<string> => (await named(name)).personId
+const tally = async (roundId: string, now = NOW) => tallyOf((await roundPage(keeper, roundId, now)).lines)
+const paper = async (ask: object) =>
+  textInFile(accepted(await printVeteranPaper(keeper, veteranPaperAsk.parse(ask), when)).bytes)
+const dies = async (name: string, more = {}) =>
+  accepted(await recordDeath(keeper, deathAsk.parse({ personId: await idOf(name), day: "2027-01-04", ...more }), NOW))
+/** The requests for cars that stand, by rider. */
+const rides = async () =>
+  Object.fromEntries(
+    (await requestsOfOrigin(db(), "round")).map(({ riders, fromName, at, shape }) => [
+      riders[0]?.name,
+      `${fromName} ${stampOf(fromMinutes(at), "Asia/Shanghai")} ${shape}`,
+    ]),
+  )
+
+async function makeRound(kind: "festival" | "checkUp", title: string) {
+  const ask = roundAsk.parse({
+    ...USUAL_ROUND[kind],
+    kind,
+    title,
+    fromDay: "2027-01-11",
+    untilDay: "2027-01-11",
+    destination: "县医院",
+  })
+  const { roundId } = accepted(await saveRound(keeper, ask, NOW))
+  expect(codeOf(await shareOutRound(keeper, { roundId, anew: false }, NOW))).toBe("round_without_teams")
+  accepted(await saveTeam(keeper, { roundId, teamId: "", name: "第1组", others: "", leaderIds: [leaderId] }, NOW))
+  accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
+  return { roundId, teamId: (await db().roundTeam.findFirstOrThrow({ where: { roundId } })).id }
+}
+
+async function linkBy(maker: UserActor) {
+  accepted(await revokeStandingLink(administrator, { personId: leaderId }, NOW))
+  accepted(await issueStandingLink(maker, { personId: leaderId }, NOW))
+  const [{ path }] = await standingLinksFor(maker, { personId: leaderId })
+  return standingLinkByToken(path.slice(3))
+}
+
+beforeAll(async () => {
+  session = await smallSession()
+  keeper = session.organiser
+  administrator = await makeUser("administrator", "ADMINISTRATOR")
+  leaderId = (await db().participation.findUniqueOrThrow({ where: { id: session.people.周海燕 } })).personId
+  accepted(await setUpRoll(keeper, { bodyId: "", keeperIds: [] }))
+  accepted(await saveHealthReaders(keeper, { userIds: [keeper.id] }, NOW))
+  const { digest } = accepted(await previewRoll(keeper, fileOf(LIST), NOW))
+  accepted(await importRoll(keeper, { ...fileOf(LIST), digest }, NOW))
+})
+
+test("an office's list is read whole without the dead, and neither it nor the export doubles anything", async () => {
+  expect((await veteransOf(db())).map(({ name, standing, address }) => `${name} ${standing} ${address}`)).toEqual([
+    "赵德厚 veteran 和平街12号",
+    "钱秀英 veteran 和平街12号",
+    "李守信 veteran 文昌路8号",
+    "周桂芳 spouse 建设路3号",
+  ])
+  expect(await named("赵德厚")).toMatchObject({
+    bornOn: "1938-05",
+    phone: "13900007101",
+    spouse: "孙玉兰",
+    household: "13800001111",
+  })
+  expect(await statuses(LIST)).toEqual(["unchanged", "unchanged", "unchanged", "unchanged", "skipped", "skipped"])
+  const { bytes } = accepted(
+    await printVeteranPaper(keeper, veteranPaperAsk.parse({ paper: "roll", format: "xlsx" }), when),
+  )
+  const again = accepted(await previewRoll(keeper, { file: { name: "名册.xlsx", bytes }, choices: null }, NOW))
+  expect(again.rows.map(({ status }) => status)).toEqual(Array(4).fill("unchanged"))
+})
+
+test.each([
+  ["tabs and a byte order mark", "\ufeff姓名\t住址\r\n李守信\t文昌路8号\r\n", ["unchanged"]],
+  ["other columns in another order", "现住址;手机;老干部姓名\n文昌路9号;139 0000 7103;李 守 信", ["update"]],
+  ["a blank cell", "姓名,住址\n李守信,", ["unchanged"]],
+  ["names alone", "李守信\n新同志", ["unchanged", "create"]],
+  ["somebody of the directory", "姓名,住址\n赵四,东关村1号", ["create"]],
+  ["a death that is not entered", "姓名,备注\n李守信,已故", ["error"]],
+  ["a widow whose husband has died", "遗属姓名,已故老干部姓名,去世时间,备注\n新同志,某某,2020.3,丈夫已故", ["create"]],
+  ["an address that is too long", `姓名,住址\n李守信,${"路".repeat(121)}`, ["error"]],
+])("a list with %s", async (_, text, expected) => {
+  expect(await statuses(text)).toEqual(expected)
+})
+
+test("health remarks reach only those named for them, and each look is logged", async () => {
+  const personId = await idOf("赵德厚")
+  expect(codeOf(await lookAtHealth(administrator, { personId }, NOW))).toBe("not_allowed")
+  expect(codeOf(await lookAtHealth(session.outsider, { personId }, NOW))).toBe("no_such_roll")
+  const look = accepted(await lookAtHealth(keeper, { personId }, NOW))
+  expect(look.text).toBe(HEALTH)
+  accepted(await saveHealth(keeper, { personId, text: `${HEALTH}，忌磁`, seen: look.seen }, NOW))
+  expect(codeOf(await saveHealth(keeper, { personId, text: "", seen: look.seen }, NOW))).toBe("changed_meanwhile")
+  accepted(await lookAtHealth(keeper, { personId }, NOW))
+  const page = await veteranPage(keeper, personId, NOW)
+  expect(page.health.looks).toHaveLength(2)
+  const unnamed = accepted(await previewRoll(administrator, fileOf("姓名,健康状况\n赵德厚,糖尿病"), NOW))
+  expect(unnamed.rows).toMatchObject([{ status: "unchanged", changes: [], problems: [{ code: "health_not_named" }] }])
+
+  const { roundId, teamId } = await makeRound("festival", "慰问")
+  const shown = [
+    page,
+    await rollPage(keeper, rollView.parse({}), NOW),
+    await teamView(await linkBy(keeper), teamId, NOW),
+    await heldAbout({ personId, name: "", participations: [] }, "zh-CN", () => ""),
+    await paper({ paper: "routes", round: roundId }),
+    await paper({ paper: "round", round: roundId, format: "xlsx" }),
+    await paper({ paper: "roll", format: "xlsx" }),
+  ].map((seen) => JSON.stringify(seen))
+  for (const text of shown) expect(text).toContain("和平街12号")
+  const audit = JSON.stringify(
+    await db().auditEntry.findMany({ select: { before: true, after: true, subjectTitle: true } }),
+  )
+  expect([...shown, audit].join()).not.toContain("起搏器")
+  accepted(await deleteRound(keeper, { roundId }, NOW))
+})
+
+test("the cars of a check-up follow a refusal, another day, a move of house, a death and their ways back", async () => {
+  const { roundId, teamId } = await makeRound("checkUp", "第一季度体检")
+  const asked = await rides()
+  expect(Object.keys(asked).sort()).toEqual(["李守信", "赵德厚", "钱秀英"])
+  expect(asked.赵德厚).toMatch(/^和平街 2027-01-11 0\d:\d0 RETURN$/)
+  accepted(await undoPlan(keeper, { roundId }, NOW))
+  expect(await rides()).toEqual({})
+  expect(await closeRound(keeper, { roundId }, NOW)).toMatchObject({ refusal: { code: "round_missing", count: 3 } })
+  accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
+
+  const refusal = { roundId, personId: await idOf("钱秀英"), note: "在外地" }
+  accepted(await markStop(keeper, { ...refusal, was: "", result: "declined" }, NOW))
+  expect(codeOf(await markStop(keeper, { ...refusal, was: "", result: "visited" }, NOW))).toBe("stop_changed")
+  const move = arrangeStopAsk.parse({
+    roundId,
+    teamId,
+    personId: await idOf("李守信"),
+    day: "2027-01-12",
+    time: "08:10",
+  })
+  accepted(await arrangeStop(keeper, move, NOW))
+  accepted(await saveVeteran(keeper, veteranAsk.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
+  await paper({ paper: "routes", round: roundId })
+  await dies("赵德厚", { spouseName: "孙玉兰" })
+  expect(await rides()).toEqual({ 李守信: "滨河小区 2027-01-12 08:10 RETURN" })
+  expect(await tally(roundId)).toEqual({ roll: 2, visited: 0, arranged: 1, declined: 1, missing: 0 })
+  expect(await named("孙玉兰")).toMatchObject({ standing: "spouse", address: "和平街12号", untilDay: null })
+  const today = await waiting({
+    actor: keeper,
+    now: NOW,
+    locale: "zh-CN",
+    zone: "Asia/Shanghai",
+    personId: null,
+    events: new Map(),
+  })
+  expect(today.map(({ code }) => code)).toEqual(["route_stale"])
+  expect(await paper({ paper: "routes", round: roundId })).not.toContain("赵德厚")
+  expect((await statuses(LIST))[0]).toBe("skipped")
+
+  accepted(await takeBackDeath(keeper, { personId: await idOf("赵德厚") }, NOW))
+  expect((await rides()).赵德厚).toBe(asked.赵德厚)
+  expect(await db().person.count({ where: { name: "孙玉兰" } })).toBe(0)
+
+  const { id: requestId } = (await requestsOfOrigin(db(), "round")).find(({ riders }) => riders[0].name === "李守信")
+  accepted(await inTransaction((tx) => cancelRequest(tx, administrator, { requestId }, NOW)))
+  accepted(await keepRounds(NOW))
+  expect(await tally(roundId)).toMatchObject({ arranged: 1, missing: 1 })
+  accepted(await arrangeStop(keeper, move, NOW))
+  expect(await tally(roundId)).toMatchObject({ arranged: 2, missing: 0 })
+  accepted(await deleteRound(keeper, { roundId }, NOW))
+  expect(await rides()).toEqual({})
+})
+
+test("a phone's entries count once, a wish is a task of the responsible person, and a closed round keeps its roll", async () => {
+  const { roundId, teamId } = await makeRound("festival", "2027年春节慰问")
+  expect(await teamView(await linkBy(session.second), teamId, NOW)).toBeNull()
+  const link = await linkBy(keeper)
+  const personId = await idOf("李守信")
+  const send = async (nonce: string, deed: object) =>
+    codeOf(await takeDeed(link, teamId, { nonce, at: NOW, deed: teamDeed.parse({ personId, ...deed }) }, NOW))
+  const wish = { kind: "wish", text: "李守信希望报纸送到家里" }
+  const visit = { kind: "mark", was: "", result: "visited" }
+  expect([await send("a", wish), await send("a", wish), await send("b", visit)]).toEqual(Array(3).fill("accepted"))
+  expect((await ownRounds(link, NOW)).wishes).toMatchObject([
+    { text: wish.text, owner: { name: "周海燕" }, dueDay: "2027-01-12" },
+  ])
+  const dayAfterwards = new Date("2027-01-12T02:00:00Z")
+  expect(await tally(roundId, dayAfterwards)).toMatchObject({ roll: 4, visited: 1, missing: 3 })
+  expect(codeOf(await closeRound(keeper, { roundId }, dayAfterwards))).toBe("round_missing")
+
+  accepted(await closeRound(keeper, { roundId }, NOW))
+  expect((await ownRounds(link, NOW)).wishes).toHaveLength(4)
+  expect(await send("c", { ...visit, was: "visited", result: "" })).toBe("round_closed")
+  accepted(await saveVeteran(keeper, veteranAsk.parse({ name: "新同志", sex: "" }), NOW))
+  expect(await tally(roundId)).toEqual({ roll: 4, visited: 1, arranged: 3, declined: 0, missing: 0 })
+  accepted(await reopenRound(keeper, { roundId }, NOW))
+  expect(await tally(roundId)).toMatchObject({ roll: 5, missing: 1 })
+  expect((await ownRounds(link, NOW)).wishes).toHaveLength(1)
+  accepted(await keepRounds(new Date("2027-12-30T02:00:00Z")))
+  const next = await db().round.findMany({ where: { id: { not: roundId } }, include: { teams: true } })
+  expect(next).toMatchObject([{ title: "2028年春节慰问", fromDay: "2027-12-31", teams: [{ leaderId }] }])
+
+  accepted(await eraseUnlisted(administrator, { personId }))
+  const left = [
+    await db().task.findMany(),
+    await db().auditEntry.findMany({ select: { before: true, after: true, subjectTitle: true } }),
+  ]
+  expect(JSON.stringify(left)).not.toContain("李守信")
+})
+
+test("a death stops the messages that wait, new notices and name cards, until it is taken back", async () => {
+  const { eventId, people, opening } = session
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: people.李龚 } })
+  accepted(await addKnownVeterans(keeper, { personIds: [personId] }, NOW))
+  const committee = await db().body.create({
+    data: { name: "常委会", kind: "standing", members: { create: { personId } } },
+  })
+  await published(session)
+  const notice = noticeInput.parse({ eventId, title: "通知", body: "正文", audience: { everybody: true } })
+  const reached = async (): Promise<string[]> => {
+    const addresses: string[] = []
+    const send = async ({ to }: { to: string }) => ({ sent: addresses.push(to) > 0 })
+    await drainOutbox(() => NOW, { send, close: () => undefined })
+    return addresses
+  }
+  const cards = async () => {
+    const ask = documentAsk.parse({ kind: "name-cards", meeting: opening, format: "xlsx" })
+    return (await textInFile(accepted(await printDocument(keeper, eventId, ask, when)).bytes)).replace(/\s/g, "")
+  }
+  const { email } = await db().person.findUniqueOrThrow({ where: { id: personId } })
+
+  await dies("李龚")
+  expect(accepted(await sendNotice(keeper, notice, NOW))).toMatchObject({ recipients: 4, mails: 1 })
+  const addresses = await reached()
+  expect([addresses.length, addresses.includes(email)]).toEqual([2, false])
+  expect(await db().outboxMessage.count({ where: { lastError: "died" } })).toBe(1)
+  expect(await cards()).not.toContain("李龚")
+  expect(await membersOn(administrator, committee.id, "2027-01-04")).toEqual([])
+  expect(await installation(db(), { event: { id: eventId } })).toEqual([{ id: people.李龚, name: "李龚" }])
+
+  accepted(await takeBackDeath(keeper, { personId }, NOW))
+  accepted(await sendNotice(keeper, notice, NOW))
+  expect(await reached()).toContain(email)
+  expect(await cards()).toContain("李龚")
+  expect(await membersOn(administrator, committee.id, "2027-06-01")).toHaveLength(1)
+})
