@@ -58,7 +58,13 @@ async function follow(tx: Tx, actor: Actor, stopId: string, need: Need | null, n
   const home = await placeNamed(tx, actor, from, true)
   const destination = await placeNamed(tx, actor, to)
   if (!home.ok || !destination.ok) return home.ok ? destination : home
-  const wish = { ...rest, fromId: home.value.placeId, toId: destination.value.placeId, shape: "RETURN", arrive: true } as const
+  const wish = {
+    ...rest,
+    fromId: home.value.placeId,
+    toId: destination.value.placeId,
+    shape: "RETURN",
+    arrive: true,
+  } as const
   const hasBegun = current && (current.at <= toMinutes(now) || current.rides.some(({ state }) => state !== "PLANNED"))
   if (hasBegun && current.at === wish.at) return accept(null)
   const changed = current && !hasBegun ? await changeRequest(tx, actor, { ...wish, requestId: current.id }, now) : null
