@@ -1,6 +1,6 @@
 import { detailChecks, type EventPart, hitForAll } from "@/lib/findings/rules/details"
 import { defineChecks } from "@/lib/findings/rules/find"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/meetings/checks"
 import { findConflicts } from "./rules/conflicts"
@@ -60,14 +60,19 @@ export const conflictChecks = defineChecks({
   },
 })
 
-export const mealChecks = detailChecks<PlanPart & EventPart>("occupancy", ["plan", "event"], {
+/** The sittings of lib/meals, which need not stand in the schedule. */
+type SittingsPart = { readonly meals?: { readonly sittings: readonly Interval[] } }
+
+export const mealChecks = detailChecks<PlanPart & EventPart & SittingsPart>("occupancy", ["plan", "event"], {
   meal_not_planned: {
     severity: "warning",
     area: "logistics",
     mendedAt: "meetings",
-    find: ({ plan, event }) =>
+    find: ({ plan, event, meals }) =>
       hitForAll(
-        unplannedMeals(plan.meetings, event).map(({ name, from }) => `${dayOf(fromMinutes(from), event.zone)} ${name}`),
+        unplannedMeals(plan.meetings, event)
+          .filter((meal) => !meals?.sittings.some((sitting) => overlaps(sitting, meal)))
+          .map(({ name, from }) => `${dayOf(fromMinutes(from), event.zone)} ${name}`),
       ),
   },
 })

@@ -7,6 +7,7 @@ import type { peopleTables } from "@/lib/people/tables"
 import { unitReply } from "@/lib/units/schema"
 import type { unitTables } from "@/lib/units/tables"
 import { countSittings, type MealContext } from "./rules/count"
+import { dietOfWords } from "./rules/diet"
 import { type DinerFacts, diners, type MealFacts, type Sitting } from "./schema"
 import type { mealTables } from "./tables"
 
@@ -26,9 +27,9 @@ function dinerFacts({ Participation, UnitReply }: Read): DinerFacts {
   const along = new Map<string, number>()
   for (const { id, diet, companions } of Participation) {
     const reply = replies.get(id)
-    const said = diet || reply?.diet
+    const own = diet === "" ? reply?.diet : dietOfWords(diet)
     const others = (companions || (reply?.companions ?? 0)) + (reply ? reply.helpers + reply.drivers : 0)
-    if (said) diets.set(id, said)
+    if (own) diets.set(id, own)
     if (others > 0) along.set(id, others)
   }
   return { diets, along }
@@ -48,7 +49,9 @@ function sittingsOf({ Sitting: rows, MealChoice }: Read): Sitting[] {
   )
 }
 
-function facts(rows: Read, earlier: Pick<MealContext, "participants" | "meetings" | "presence">): { meals: MealFacts } {
+export type MealPart = { readonly meals: MealFacts }
+
+function facts(rows: Read, earlier: Omit<MealContext, keyof DinerFacts>): MealPart {
   const known = dinerFacts(rows)
   return { meals: { ...known, sittings: countSittings(sittingsOf(rows), { ...earlier, ...known }) } }
 }

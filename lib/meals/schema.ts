@@ -48,6 +48,8 @@ export type SittingPlan = Interval & {
   readonly extraPacked: number
   /** How many the buffet serves at a time. 0: all at once. */
   readonly waveSize: number
+  /** Who comes in each wave: the keys of their parties (`partyKey`), with spaces between them. */
+  readonly waves: readonly string[]
   /** 餐标: the price for one person. */
   readonly priceFen: number
   readonly note: string
@@ -59,6 +61,8 @@ export type Sitting = SittingPlan & {
   readonly choices: ReadonlyMap<string, MealChoice>
   /** 报餐: what the kitchen was told. Null before that. */
   readonly ordered: Diners | null
+  /** The order has been changed with a late change or from the coverage table, and the kitchen has to be told. */
+  readonly amended: boolean
   /** How many ate, as entered afterwards. */
   readonly served: number | null
   readonly revision: number
@@ -78,6 +82,8 @@ export type DinerFacts = {
   /** The drivers, helpers and companions who come with somebody. */
   readonly along: ReadonlyMap<string, number>
 }
+
+export type Wave = { readonly from: number; readonly parties: readonly string[]; readonly heads: number }
 
 export type MealFacts = DinerFacts & {
   /** Earliest first. */

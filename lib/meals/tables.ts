@@ -4,6 +4,7 @@ import {
   choice,
   code,
   count,
+  flag,
   inEvent,
   instant,
   label,
@@ -17,6 +18,7 @@ import {
 } from "@/lib/kernel/tables/columns"
 import { planTable, recordTable } from "@/lib/kernel/tables/table"
 import { CATEGORIES } from "@/lib/people/schema"
+import { orderWithout } from "./rules/erased"
 import { AUDIENCES, diners, MEAL_CHOICES, MEAL_STYLES } from "./schema"
 
 export const mealTables = {
@@ -34,9 +36,11 @@ export const mealTables = {
       extra: whole,
       extraPacked: whole,
       waveSize: whole,
+      waves: code(z.array(z.string().max(20_000)).max(1000).default([])),
       priceFen: whole,
       note: prose(),
-      kitchenOrder: thisTimeOnly(personal(diners.nullable().default(null))),
+      kitchenOrder: { ...thisTimeOnly(personal(diners.nullable().default(null))), erase: orderWithout },
+      amended: thisTimeOnly(flag),
       served: thisTimeOnly(count),
     },
     { unique: [["meetingId"]], internal: "revision" },

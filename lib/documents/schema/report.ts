@@ -26,6 +26,8 @@ export type ReportBlock =
   /** A step of a host script, in large type and on one page where it fits. */
   | { readonly kind: "script"; readonly title: string; readonly text: string }
   | ({ readonly kind: "certificate" } & Readonly<Record<"title" | "name" | "text" | "foot", string>>)
+  /** A page of its own, to be read from afar. */
+  | ({ readonly kind: "sign" } & Readonly<Record<"head" | "title" | "text", string>>)
   /** `whole`: kept on one page where it fits. */
   | {
       readonly kind: "facts"

@@ -71,6 +71,16 @@
   place(bottom + right, par(leading: 1em, text(size: 16pt, part.foot)))
 })
 
+#let sign(part) = page(flipped: true, footer: none, margin: 14mm, layout(room => {
+  let title(size) = text(size: size, weight: "bold", fill: seal, part.title)
+  align(center + horizon, stack(
+    spacing: 14mm,
+    text(size: 26pt, part.head),
+    title(170pt * calc.min(1, 0.95 * room.width / measure(title(170pt)).width)),
+    text(size: if part.text.clusters().len() > 60 { 18pt } else { 34pt }, weight: "bold", part.text),
+  ))
+}))
+
 // Six names to a row, or nine smaller ones where a ballot is long, so that it stays one sheet.
 #let ballot(part, all) = {
   let rows-needed = all.filter(other => other.kind == "ballot").map(post => calc.ceil(post.names.len() / 6) + 1).sum()
@@ -124,8 +134,7 @@
   set page(fill: rgb(data.ground)) if "ground" in data
   set page(footer: none) if data.at("withoutFoot", default: false)
   set text(features: ("pwid",)) if data.head.lang != "zh"
-  title-block(data.head)
-  v(6pt)
+  if data.blocks.len() == 0 or data.blocks.first().kind != "sign" { title-block(data.head) + v(6pt) }
   for (at, part) in data.blocks.enumerate() {
     show: if goes-with-signatures(data.blocks, at) { block.with(sticky: true, width: 100%, above: if part.kind == "aloud" { 20pt } else { 14pt }) } else { body => body }
     if part.kind == "heading" { subhead(part.text) }
@@ -142,6 +151,7 @@
     if part.kind == "badges" { grid(columns: 2, ..part.badges.map(card => badge(part.event, card))) }
     if part.kind == "script" { spoken(part) }
     if part.kind == "certificate" { certificate(part) }
+    if part.kind == "sign" { sign(part) }
     if part.kind == "table" { rows-of(part) }
     if part.kind == "map" { hall(part) }
   }

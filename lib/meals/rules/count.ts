@@ -1,45 +1,29 @@
+import type { BusPart } from "@/lib/buses/facts"
+import type { EventPart } from "@/lib/findings/rules/details"
 import { fromMinutes } from "@/lib/kernel/interval"
+import type { LodgingPart, PeoplePart } from "@/lib/lodging/facts"
 import { resolveScope } from "@/lib/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/meetings/schema"
 import type { Participant } from "@/lib/people/schema"
-import { type Presence, whoComes } from "@/lib/presence/rules/at-meeting"
-import {
-  type CountedSitting,
-  type DinerFacts,
-  type Diners,
-  diners,
-  type MealCounts,
-  type Portion,
-  type Sitting,
-} from "../schema"
+import { whoComes } from "@/lib/presence/rules/at-meeting"
+import type { RoomDto } from "@/lib/venues/schema"
+import { type CountedSitting, type DinerFacts, type Diners, diners, type Sitting } from "../schema"
+import { countsOf, portionOf } from "./orders"
+import { busDriversAt, lodgedAt, notArrivedAt, onTheRoadAt } from "./whereabouts"
 
-export type MealContext = DinerFacts & {
-  readonly participants: readonly Participant[]
-  readonly meetings: readonly MeetingPlan[]
-  readonly presence: Presence
-}
-
-export const portionOf = (diet = ""): Portion =>
-  diet === "" ? "ordinary" : diet === "halal" || diet === "vegetarian" ? diet : "other"
-
-export function countsOf({ ordinary, halal, vegetarian, other, packed, unlisted, unlistedPacked }: Diners): MealCounts {
-  return {
-    ordinary: ordinary.length + unlisted,
-    halal: halal.length,
-    vegetarian: vegetarian.length,
-    other: other.length,
-    packed: packed.length + unlistedPacked,
-    unlisted,
-    total: ordinary.length + halal.length + vegetarian.length + other.length + unlisted,
-  }
-}
+export type MealContext = DinerFacts &
+  EventPart &
+  PeoplePart &
+  LodgingPart &
+  BusPart & { readonly meetings: readonly MeetingPlan[]; readonly rooms: readonly RoomDto[] }
 
 /** Those whom a sitting is for, whether they come or not. */
 function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): string[] {
   const { audience, categories, choices } = sitting
   const ofMeeting = new Set(audience === "meeting" && meeting ? resolveScope(meeting.scopes, context.participants) : [])
+  const lodged = audience === "lodged" ? lodgedAt(sitting, context.lodging, context.event.zone) : new Set()
   const inAudience = ({ id, standsForId }: Participant): boolean =>
-    audience === "meeting" ? ofMeeting.has(id) : audience !== "named" && !standsForId
+    audience === "everybody" ? !standsForId : ofMeeting.has(id) || lodged.has(id)
   const inCategory = ({ category }: Participant): boolean => categories.length === 0 || categories.includes(category)
   return context.participants
     .filter((person) => choices.has(person.id) || (inAudience(person) && inCategory(person)))
@@ -47,18 +31,25 @@ function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: 
 }
 
 function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): Diners {
+  const { buses, event } = context
   const occasion = { meetingId: sitting.meetingId ?? "", startsAt: fromMinutes(sitting.from) }
   const allPacked = sitting.style === "packed"
+  const venue = context.rooms.find(({ id }) => id === meeting?.roomId)?.venueName ?? ""
+  const onTheRoad = onTheRoadAt({ ...sitting, place: `${sitting.place} ${venue}` }, buses)
+  const notArrived = notArrivedAt(sitting, buses)
+  const feedsStaff =
+    sitting.audience === "everybody" && (sitting.categories.length === 0 || sitting.categories.includes("STAFF"))
+  const drivers = busDriversAt(sitting, feedsStaff ? buses.shuttles : [], onTheRoad.busIds, event.zone)
   const eating = diners.parse({})
-  eating.unlisted = sitting.extra + sitting.extraPacked
-  eating.unlistedPacked = sitting.extraPacked
+  eating.unlisted = sitting.extra + sitting.extraPacked + drivers.all
+  eating.unlistedPacked = sitting.extraPacked + drivers.packed
   for (const id of whoComes(invitedTo(sitting, meeting, context), context.presence, occasion)) {
     const choice = sitting.choices.get(id)
-    if (choice === "skips") continue
+    if (choice === "skips" || (!choice && notArrived.has(id))) continue
     const along = context.along.get(id) ?? 0
     eating[portionOf(context.diets.get(id))].push(id)
     eating.unlisted += along
-    if (allPacked || choice === "packed") {
+    if (allPacked || choice === "packed" || (!choice && onTheRoad.people.has(id))) {
       eating.packed.push(id)
       eating.unlistedPacked += along
     }
@@ -76,5 +67,5 @@ export function countSittings(sittings: readonly Sitting[], context: MealContext
       const eating = cancelled ? diners.parse({}) : dinersAt(sitting, meeting, context)
       return { ...sitting, cancelled, diners: eating, planned: countsOf(eating) }
     })
-    .sort((a, b) => a.from - b.from || (a.place < b.place ? -1 : a.place > b.place ? 1 : 0))
+    .sort((a, b) => a.from - b.from)
 }

@@ -13,9 +13,11 @@ CREATE TABLE "Sitting" (
     "extra" INTEGER NOT NULL DEFAULT 0,
     "extraPacked" INTEGER NOT NULL DEFAULT 0,
     "waveSize" INTEGER NOT NULL DEFAULT 0,
+    "waves" TEXT[] DEFAULT ARRAY[]::TEXT[],
     "priceFen" INTEGER NOT NULL DEFAULT 0,
     "note" TEXT NOT NULL DEFAULT '',
     "kitchenOrder" JSONB,
+    "amended" BOOLEAN NOT NULL DEFAULT false,
     "served" INTEGER,
     "revision" INTEGER NOT NULL DEFAULT 0,
 

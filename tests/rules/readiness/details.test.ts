@@ -7,6 +7,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { findingWords } from "@/lib/readiness/queries/words"
 import { CHECKS, type EventSnapshot } from "@/lib/readiness/rules/registry"
 import { rounds } from "@/tests/support/rounds"
+import { BUS_AND_MEAL_FAULTS, busAndMealFacts, cleanBusesAndMeals } from "./bus-and-meal-faults"
 import { cleanEvent } from "./clean-event"
 import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
@@ -40,6 +41,7 @@ function ground<Clean>(
 const EVENT = ground("event", cleanEvent, FAULTS, (event) => event, rounds(8, 160))
 const GROUNDS = [
   EVENT,
+  ground("buses and meals", cleanBusesAndMeals, BUS_AND_MEAL_FAULTS, busAndMealFacts),
   ground("day", cleanDay, DAY_FAULTS, (day) => day),
   ground(
     "deaths",

@@ -1,6 +1,7 @@
 import { UPLOAD_MB } from "@/components/ui/upload-limit"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/accounts/rules/throttle"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/bookings/schema"
+import { MOST_BUS_SEATS, MOST_BUSES } from "@/lib/buses/schema/asks"
 import { PROBLEM_LIMITS as PROBLEM } from "@/lib/cli/arrange/limits"
 import { MAX_HEADER } from "@/lib/cli/backup-file"
 import { MOST_ADVISED } from "@/lib/cli/conflicts"
@@ -17,6 +18,7 @@ import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib
 import { MOST_NOTES, MOST_PLANS } from "@/lib/incidents/store/plans"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/letters/store/letters"
+import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
 import * as programme from "@/lib/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/meetings/store/import"
 import { NAME_LIMIT } from "@/lib/people/schema"
@@ -135,6 +137,8 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "People who are picked from the directory", rows: n`${MOST_PICKED} at once; a longer list is imported` },
     { input: "Tasks", rows: n`${MOST_TASKS} in an event` },
+    { input: "Buses", rows: n`${MOST_BUSES} in an event, with ${MOST_BUS_SEATS} seats each` },
+    { input: "Sittings of meals", rows: n`${MOST_SITTINGS} in an event` },
     { input: "Letters", rows: n`${MOST_LETTERS} in an event` },
     { input: "Incidents", rows: n`${MOST_INCIDENTS} in an event, ${MOST_LINES} lines in each` },
     {

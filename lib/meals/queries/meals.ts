@@ -1,0 +1,48 @@
+import { mayPlanLogistics, mayReadLogistics, maySeeNeeds } from "@/lib/buses/policy"
+import { busesOf } from "@/lib/buses/queries/buses"
+import { rowsOfFacts } from "@/lib/buses/queries/rows"
+import { eventFor } from "@/lib/events/queries/access"
+import type { EventHead } from "@/lib/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import { lodgingOf } from "@/lib/lodging/queries/lodging"
+import type { EventState } from "@/lib/nouns/schema/change"
+import { displayNames } from "@/lib/people/rules/display-names"
+import { peopleTables } from "@/lib/people/tables"
+import { db, type Tx } from "@/lib/platform/db"
+import { unitTables } from "@/lib/units/tables"
+import { mealFacts } from "../facts"
+import type { MealContext } from "../rules/count"
+import type { MealFacts } from "../schema"
+import { mealTables } from "../tables"
+
+export type EventMeals = MealFacts & { readonly context: MealContext }
+
+/** The meals of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
+export async function mealsOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventMeals> {
+  const { buses, context } = await busesOf(event, tx, given)
+  const { participants, presence, meetings, rooms } = context
+  const lodging = await lodgingOf(event, tx, { participants, presence })
+  const earlier = { event, participants, presence, meetings, rooms, lodging, buses }
+  const rows = await rowsOfFacts({ ...peopleTables, ...unitTables, ...mealTables }, mealFacts, event.id, tx)
+  const { meals } = mealFacts.of(rows, earlier)
+  return { ...meals, context: { ...earlier, diets: meals.diets, along: meals.along } }
+}
+
+/** The meals for a user. Null when they may not see them. Who keeps which diet is shown only with `seesNeeds`. */
+export async function mealsFor(actor: Actor, eventId: string, now: Date) {
+  const access = mayReadLogistics(actor) ? await eventFor(actor, eventId) : null
+  if (!access) return null
+  const { event, membership } = access
+  const meals = await mealsOf(event)
+  const names = displayNames(meals.context.participants)
+  return {
+    ...meals,
+    event,
+    now: toMinutes(now),
+    nameOf: (id: string): string => names.get(id) ?? "",
+    plans: mayPlanLogistics(actor, membership),
+    seesNeeds: maySeeNeeds(actor, membership),
+  }
+}
+export type MealDesk = NonNullable<Awaited<ReturnType<typeof mealsFor>>>
