@@ -49,6 +49,8 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/coverage`]: "coverage",
   [`${EVENT}/tasks/**`]: "tasks",
   [`${EVENT}/readiness/**`]: "tasks",
+  [`${EVENT}/buses/**`]: "buses",
+  [`${EVENT}/meals`]: "meals",
   [`${EVENT}/command`]: "duty",
   [`${EVENT}/duty/**`]: "duty",
   [`${EVENT}/incidents`]: "duty",

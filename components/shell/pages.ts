@@ -49,6 +49,8 @@ export const EVENT_PAGES = {
   notices: { entry: "announce", path: "/notices", office: true, area: "notices" },
   tasks: { entry: "tasks", path: "/tasks", office: true },
   coverage: { entry: "logistics", path: "/coverage", office: true },
+  buses: { entry: "logistics", path: "/buses", office: true },
+  meals: { entry: "logistics", path: "/meals", office: true },
   command: { entry: "onSite", path: "/command", office: true },
   attendance: { entry: "onSite", path: "/attendance" },
   runSheets: { entry: "onSite", path: "/run-sheets" },

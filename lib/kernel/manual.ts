@@ -22,6 +22,8 @@ export const MANUAL_PAGES = [
   "handbook",
   "coverage",
   "tasks",
+  "buses",
+  "meals",
   "duty",
   "veterans",
   "rounds",

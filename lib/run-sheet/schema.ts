@@ -46,7 +46,7 @@ export const MOST_AWARDS = 500
 const crew = z
   .array(z.object({ post: z.enum(CREW_POSTS), personId: person, backupId: person, early: minutes.default(0) }))
   .max(CREW_POSTS.length)
-/** What waits for the end and is not in the schedule, such as a bus: `after` minutes after the planned end. */
+/** What waits for the end and is neither in the schedule nor a bus of lib/buses: `after` minutes after the planned end. */
 const waiting = z.array(z.object({ title: words(40), after: minutes.default(0), personId: person })).max(12)
 export const awardLine = z.object({
   recipient: z.string().min(1).max(60),

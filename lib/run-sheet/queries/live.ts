@@ -78,6 +78,7 @@ async function readLive({ eventId, meetingId }: MeetingInEvent, now: Date) {
       { ...ground.plan, meetings: asPublished(ground.plan.meetings, found.published) },
       stored.waiting,
       owners,
+      found.buses,
     ),
     crew: [...stored.crew.map((member) => ({ ...member, awaited: false })), ...onDuty]
       .map(({ post, personId, awaited }) => ({
@@ -92,6 +93,7 @@ async function readLive({ eventId, meetingId }: MeetingInEvent, now: Date) {
     ...staff,
     ...shifts.map(({ holderId }) => holderId),
     ...peopleOfSheet(stored),
+    ...found.buses.flatMap(({ leaderIds }) => leaderIds),
     ...sheet.steps.flatMap(({ whoIds }) => whoIds),
   ])
   return { sheet, readers, revision: stored.revision, stamp: fingerprint(JSON.stringify(sheet)) }

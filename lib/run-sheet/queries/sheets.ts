@@ -1,6 +1,7 @@
 import { headCountsOf, registerWords } from "@/lib/attendance/queries/book"
 import { scriptSentence } from "@/lib/attendance/rules/papers"
 import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { busesAfter } from "@/lib/buses/queries/after-meeting"
 import { judgedFindings } from "@/lib/conflicts/queries/findings"
 import { mayEditArea } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
@@ -54,6 +55,7 @@ export async function sheetWithGround(event: EventHead, meetingId: string, tx: T
   return {
     sheet,
     unpublished,
+    buses: await busesAfter(meetingId, tx),
     published: latest?.snapshot,
     ground: {
       event,

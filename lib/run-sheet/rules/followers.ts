@@ -1,3 +1,4 @@
+import type { WaitingBuses } from "@/lib/buses/schema"
 import { waysOf } from "@/lib/conflicts/rules/finder/ways"
 import type { ConflictPlan } from "@/lib/conflicts/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -18,13 +19,14 @@ const REACH = 300
 
 /**
  * What waits for the end of a meeting, tightest first: the next use of its room with clearing and setting up, meetings and meals of
- * the same people with the way there, and what the sheet lists. `owners`: the owners of open tasks, by meeting.
+ * the same people with the way there, its buses, and what the sheet lists. `owners`: the owners of open tasks, by meeting.
  */
 export function followersOf(
   meeting: MeetingPlan & Interval,
   plan: ConflictPlan,
   waiting: RunContent["waiting"],
   owners: readonly Pick<TaskRecord, "meetingId" | "ownerId">[],
+  buses: readonly WaitingBuses[] = [],
 ): Follower[] {
   const roster = indexRoster(plan.participants)
   const presence = presenceOfPlain(plan.said ?? [])
@@ -76,14 +78,15 @@ export function followersOf(
         people: [],
       }),
     )
-  const own = waiting.map(
-    ({ title, after, personId }): Follower => ({
+  const listed = waiting.map(({ personId, ...line }) => ({ ...line, leaderIds: personId ? [personId] : [] }))
+  const own = [...buses, ...listed].map(
+    ({ title, after, leaderIds }): Follower => ({
       why: "waiting",
       title,
       meetingIds: [],
       at: meeting.to + after,
       latest: meeting.to + after,
-      people: personId ? [personId] : [],
+      people: leaderIds,
     }),
   )
   return [...together, ...booked, ...own].sort((a, b) => a.latest - b.latest)

@@ -118,6 +118,10 @@ export async function eventWithSecrets() {
   accepted(
     await draftRunSheet(organiser, draftSheetAsk.parse({ eventId, meetingId, template: "plain", revision: null })),
   )
+  const runs = { create: { meetingId, before: 40, minutes: 15 } }
+  const riders = { create: { participationId } }
+  await db().bus.create({ data: { eventId, name: "1号车", seats: 9, leaderId: idOf("周海燕"), runs, riders } })
+  await db().sitting.create({ data: { eventId, name: "午餐", startsAt: later(60), endsAt: later(120) } })
   const { letterId } = accepted(await draftLetter(organiser, { eventId, kind: "meeting", meetingId }))
   const { id: recipientId } = await db().noticeRecipient.findFirstOrThrow({ where: { participationId: idOf("张三") } })
   const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: session.planId } })

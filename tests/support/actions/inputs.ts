@@ -1,4 +1,5 @@
 import { accountInputs } from "./inputs-accounts"
+import { busAndMealInputs } from "./inputs-buses"
 import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
@@ -45,6 +46,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...dayInputs,
   ...readinessInputs,
   ...startInputs,
+  ...busAndMealInputs,
   ...commandInputs,
   ...coverageInputs,
   ...noticeInputs,

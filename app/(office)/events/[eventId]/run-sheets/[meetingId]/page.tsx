@@ -34,7 +34,7 @@ export async function generateMetadata() {
 export default async function RunSheetPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
   const { eventId, meetingId } = await params
-  const { sheet, ground, edits, mayEditAgenda, unpublished, published } =
+  const { sheet, ground, edits, mayEditAgenda, unpublished, published, buses } =
     (await runSheetFor(actor, { eventId, meetingId })) ?? notFound()
   const { meeting, plan, event } = ground
   const [t, live, locale] = await Promise.all([getTranslations("runSheet"), getTranslations("live"), currentLocale()])
@@ -134,7 +134,7 @@ export default async function RunSheetPage({ params }: { params: Promise<Meeting
       />
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_360px]">
         <SheetSteps steps={steps} ground={ground} editing={editing} />
-        <SheetBeside sheet={sheet} ground={ground} editing={editing} agenda={agenda} />
+        <SheetBeside sheet={sheet} ground={ground} editing={editing} agenda={agenda} buses={buses} />
       </div>
       <PageFindings actor={actor} eventId={eventId} meetingId={meetingId} page="here" mendedAt={["runSheet"]} />
     </>

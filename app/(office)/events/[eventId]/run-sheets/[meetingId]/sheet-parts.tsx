@@ -5,6 +5,7 @@ import { AwardsForm, CrewForm, StepForm, WaitingForm } from "@/components/run-sh
 import { ActionButton } from "@/components/ui/action-form"
 import { classNames } from "@/components/ui/class-names"
 import { Callout, Panel } from "@/components/ui/panel"
+import type { WaitingBuses } from "@/lib/buses/schema"
 import { listed } from "@/lib/kernel/listed"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { followsAgenda } from "@/lib/run-sheet/rules/edit"
@@ -59,7 +60,13 @@ export function SheetSteps({ steps, ground, editing }: Omit<Props, "sheet"> & { 
 }
 
 /** What the script is read beside: agenda and rostrum, crew, what waits, awards. */
-export function SheetBeside({ sheet, ground, editing, agenda }: Props & { agenda: ReactNode }) {
+export function SheetBeside({
+  sheet,
+  ground,
+  editing,
+  agenda,
+  buses,
+}: Props & { agenda: ReactNode; buses: readonly WaitingBuses[] }) {
   const t = useTranslations("runSheet")
   const live = useTranslations("live")
   const locale = useLocale()
@@ -115,7 +122,13 @@ export function SheetBeside({ sheet, ground, editing, agenda }: Props & { agenda
       )}
       {part(
         t("waiting"),
-        sheet.waiting.map(({ title, after, personId }) => `${title} · +${after}′ · ${nameOf(personId)}`),
+        [
+          ...buses.map(
+            ({ title, after, leaderIds }) =>
+              `${title} · +${after}′ · ${listed(leaderIds.map(nameOf), locale) || nameOf(null)}`,
+          ),
+          ...sheet.waiting.map(({ title, after, personId }) => `${title} · +${after}′ · ${nameOf(personId)}`),
+        ],
         editing && <WaitingForm editing={editing} />,
       )}
       {part(

@@ -1,0 +1,85 @@
+import { useTranslations } from "next-intl"
+import { TellingDialog } from "@/components/notices/telling"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { CheckField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import type { BusDesk } from "@/lib/buses/queries/desk"
+import { partyName } from "@/lib/buses/rules/words"
+import type { Arrival } from "@/lib/buses/schema/arrival"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { fieldOfInstant } from "@/lib/kernel/zoned"
+import { saveArrivalAction } from "../actions"
+
+/** The id of the page's list of stations, hotels and other places. */
+export const PLACES = "arrival-places"
+
+type Given = Partial<Omit<Arrival, "due">> & { participationId: string; due: number | null }
+
+/** Enters an arrival. `given`: the person, with what is known of theirs. */
+export function ArrivalForm({
+  desk,
+  label,
+  lead,
+  given,
+}: {
+  desk: BusDesk
+  label: string
+  lead?: string
+  given?: Given
+}) {
+  const t = useTranslations("buses")
+  const people = useTranslations("people")
+  const { event, nameOf } = desk
+  const entered = new Set(desk.arrivals.map(({ participationId }) => participationId))
+  const choices = (given ? [] : desk.context.participants)
+    .filter(({ id }) => !entered.has(id))
+    .map((person) => ({ id: person.id, name: nameOf(person.id), groupName: partyName(person, people), duty: "" }))
+  return (
+    <TellingDialog
+      size="sm"
+      label={label}
+      lead={lead}
+      about={given && nameOf(given.participationId)}
+      submit={t("save")}
+      action={saveArrivalAction}
+      fixed={{ eventId: event.id, ...(given && { participationId: given.participationId }) }}
+    >
+      {given ? null : <OwnerSelect name="participationId" required label={t("name")} empty="" staff={choices} />}
+      <FieldGroup least={200}>
+        <TextField
+          name="due"
+          label={t("arrivals.due")}
+          type="datetime-local"
+          required
+          defaultValue={given?.due ? fieldOfInstant(fromMinutes(given.due), event.zone) : undefined}
+        />
+        <TextField
+          name="station"
+          label={t("arrivals.station")}
+          list={PLACES}
+          maxLength={40}
+          defaultValue={given?.station}
+        />
+        <TextField name="service" label={t("arrivals.service")} maxLength={20} defaultValue={given?.service} />
+        <TextField
+          name="along"
+          label={t("arrivals.alongCount")}
+          type="number"
+          min={0}
+          max={30}
+          defaultValue={given?.along ?? 0}
+        />
+        <TextField
+          name="destination"
+          label={t("arrivals.destination")}
+          hint={t("arrivals.destinationHint")}
+          list={PLACES}
+          maxLength={40}
+          defaultValue={given?.destination}
+        />
+      </FieldGroup>
+      <CheckField name="fetched" label={t("arrivals.fetched")} defaultChecked={given?.fetched ?? true} />
+      <CheckField name="atNight" label={t("arrivals.atNight")} />
+    </TellingDialog>
+  )
+}

@@ -1,0 +1,55 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { busesFor, pickUpRequests, placeNames } from "@/lib/buses/queries/desk"
+import { withoutLostKeys } from "@/lib/buses/rules/pick-ups"
+import { maySeeTrips } from "@/lib/cars/policy"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { PageFindings } from "../../page-findings"
+import { BusTabs } from "../bus-tabs"
+import { PLACES } from "./arrival-form"
+import { Arrivals, PickUps, Receipts } from "./panels"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("buses"))("arrivals.title") }
+}
+
+export default async function ArrivalsPage({ params }: { params: Promise<{ eventId: string }> }) {
+  const [actor, { eventId }, t] = await Promise.all([requireActor(), params, getTranslations("buses")])
+  const stored = await busesFor(actor, eventId, clock.now())
+  if (!stored?.seesNeeds) notFound()
+  const [requests, places] = await Promise.all([pickUpRequests(eventId), placeNames(stored)])
+  const desk = { ...stored, arrivals: withoutLostKeys(stored.arrivals, requests, stored.now) }
+  const paper = `/api/events/${eventId}/documents/buses?paper=pickUps`
+  const offered = new Set([...desk.arrivals.map(({ station }) => station), ...desk.hotels.values(), ...places])
+  return (
+    <>
+      <PageHead
+        title={t("title")}
+        lead={t("arrivals.lead")}
+        actions={
+          desk.arrivals.some(({ fetched }) => fetched) && (
+            <>
+              <FileLink href={paper}>{t("arrivals.print")}</FileLink>
+              <FileLink href={`${paper}&format=xlsx`}>Excel</FileLink>
+            </>
+          )
+        }
+      />
+      <BusTabs desk={desk} shown="arrivals" />
+      <datalist id={PLACES}>
+        {[...offered].filter(Boolean).map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
+      <div className="flex flex-col gap-4">
+        {desk.receipts.length > 0 ? <Receipts desk={desk} /> : null}
+        <Arrivals desk={desk} />
+        <PickUps desk={desk} requests={requests} seesBoard={maySeeTrips(actor)} />
+      </div>
+      <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["arrivals"]} />
+    </>
+  )
+}

@@ -1,0 +1,163 @@
+import { useLocale, useTranslations } from "next-intl"
+import { TellingDialog } from "@/components/notices/telling"
+import { OwnerSelect } from "@/components/tasks/owner-select"
+import { Badge } from "@/components/ui/badge"
+import { SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import type { BusDesk, fleetChoices } from "@/lib/buses/queries/desk"
+import { takenSeats } from "@/lib/buses/rules/propose"
+import { usualRiders } from "@/lib/buses/rules/shuttles"
+import { partiesText, partyName } from "@/lib/buses/rules/words"
+import type { Bus } from "@/lib/buses/schema"
+import { MOST_BUS_SEATS } from "@/lib/buses/schema/asks"
+import { removeBusAction, saveBusAction } from "./actions"
+
+type Props = { desk: BusDesk; fleet: Awaited<ReturnType<typeof fleetChoices>> }
+
+/** On a list up to this long, anybody is offered as a leader. */
+const SHORT_LIST = 100
+
+function BusForm({ desk, fleet, bus }: Props & { bus?: Bus }) {
+  const t = useTranslations("buses")
+  const people = useTranslations("people")
+  const { participants } = desk.context
+  const riders = new Set(bus ? usualRiders(desk, bus) : [])
+  const staff = participants.filter(({ category }) => category === "STAFF")
+  const others = participants.filter(
+    ({ id, duty }) => participants.length <= SHORT_LIST || duty !== "" || riders.has(id),
+  )
+  const leaders = [...new Set([...staff, ...others])].map((person) => ({
+    id: person.id,
+    name: desk.nameOf(person.id),
+    groupName: partyName(person, people),
+    duty: person.duty,
+  }))
+  const last = desk.buses.at(-1)
+  const names = [...desk.buses, null].map((_, at) => t("busName", { number: at + 1 }))
+  const nextName = names.find((name) => desk.buses.every((other) => other.name !== name))
+  const [hotel] = desk.hotels.values()
+  return (
+    <TellingDialog
+      size="sm"
+      tone={last ? undefined : "primary"}
+      label={t(bus ? "change" : "addBus")}
+      about={bus?.name}
+      submit={t("save")}
+      action={saveBusAction}
+      fixed={{ eventId: desk.event.id, busId: bus?.id ?? null, revision: bus?.revision }}
+    >
+      <FieldGroup least={200}>
+        <TextField name="name" label={t("busNameLabel")} required maxLength={20} defaultValue={bus?.name ?? nextName} />
+        <TextField
+          name="seats"
+          label={t("seats")}
+          hint={t("seatsHint")}
+          type="number"
+          min={1}
+          max={MOST_BUS_SEATS}
+          defaultValue={bus?.seats}
+        />
+        <TextField
+          name="stop"
+          label={t("stop")}
+          hint={t("stopHint")}
+          maxLength={60}
+          defaultValue={bus?.stop ?? last?.stop ?? hotel}
+        />
+        <OwnerSelect
+          name="leaderId"
+          label={t("leader")}
+          hint={t("leaderHint")}
+          empty={t("noLeader")}
+          staff={leaders}
+          defaultValue={bus?.leaderId ?? ""}
+        />
+      </FieldGroup>
+      {fleet.vehicles.length > 0 ? (
+        <SelectField
+          name="vehicleId"
+          label={t("vehicle")}
+          hint={t("vehicleHint")}
+          defaultValue={fleet.vehicleOf.get(bus?.id ?? "") ?? ""}
+        >
+          <option value="">{t("hired")}</option>
+          {namedOptions(fleet.vehicles.map(({ id, ...vehicle }) => ({ id, name: t("vehicleChoice", vehicle) })))}
+        </SelectField>
+      ) : null}
+      <FieldGroup>
+        <TextField name="plate" label={t("plate")} maxLength={20} defaultValue={bus?.plate} />
+        <TextField name="driverName" label={t("driver")} maxLength={40} defaultValue={bus?.driverName} />
+        <TextField
+          name="driverPhone"
+          label={t("driverPhone")}
+          type="tel"
+          maxLength={30}
+          defaultValue={bus?.driverPhone}
+        />
+      </FieldGroup>
+    </TellingDialog>
+  )
+}
+
+export function BusList({ desk, fleet }: Props) {
+  const t = useTranslations("buses")
+  const people = useTranslations("people")
+  const locale = useLocale()
+  const rows = desk.buses.map((bus) => {
+    const taken = takenSeats(desk, desk.coming.length > 0 ? desk.coming : desk.shuttles, bus.id)
+    const riders = usualRiders(desk, bus).filter((id) => id !== bus.leaderId)
+    return {
+      key: bus.id,
+      cells: [
+        <span key="name" className="whitespace-nowrap">
+          <b>{bus.name}</b> {bus.plate}
+        </span>,
+        <Badge key="seats" mark tone={taken > bus.seats ? "seal" : "neutral"}>
+          {t("taken", { taken, seats: bus.seats })}
+        </Badge>,
+        bus.stop,
+        desk.nameOf(bus.leaderId) || (
+          <Badge mark tone="amber">
+            {t("noLeader")}
+          </Badge>
+        ),
+        `${bus.driverName} ${desk.seesNeeds ? bus.driverPhone : ""}`,
+        partiesText(riders, desk.context.participants, people, locale),
+        desk.plans && (
+          <span className="flex gap-2">
+            <BusForm desk={desk} fleet={fleet} bus={bus} />
+            <TellingDialog
+              size="sm"
+              label={t("remove")}
+              about={bus.name}
+              lead={t("removeBusLead", { count: riders.length })}
+              submit={t("remove")}
+              action={removeBusAction}
+              fixed={{ eventId: desk.event.id, busId: bus.id }}
+            />
+          </span>
+        ),
+      ],
+    }
+  })
+  const columns = [
+    t("bus"),
+    t("seats"),
+    t("stop"),
+    t("leader"),
+    t("driver"),
+    t("riders"),
+    ...(desk.plans ? [t("actions")] : []),
+  ]
+  return (
+    <Panel title={t("fleet")} actions={desk.plans && <BusForm desk={desk} fleet={fleet} />}>
+      {rows.length > 0 ? (
+        <PlainTable label={t("fleet")} columns={columns} rows={rows} />
+      ) : (
+        <EmptyState title={t("noBuses")}>{t("noBusesNext")}</EmptyState>
+      )}
+    </Panel>
+  )
+}

@@ -1,0 +1,103 @@
+import { notFound } from "next/navigation"
+import { getLocale, getTranslations } from "next-intl/server"
+import { TellingButton } from "@/components/notices/telling"
+import { Button, LinkButton } from "@/components/ui/button"
+import { CheckField } from "@/components/ui/field"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { busesFor } from "@/lib/buses/queries/desk"
+import { proposeRiders, splitParties } from "@/lib/buses/rules/propose"
+import { loadOf } from "@/lib/buses/rules/shuttles"
+import { partiesText, partyNames } from "@/lib/buses/rules/words"
+import { listed } from "@/lib/kernel/listed"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { adoptRidersAction } from "../actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("buses"))("propose.title") }
+}
+
+type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, unknown>> }
+
+export default async function ProposeRidersPage({ params, searchParams }: Props) {
+  const [actor, { eventId }, asked] = await Promise.all([requireActor(), params, searchParams])
+  const [t, people, locale] = await Promise.all([getTranslations("buses"), getTranslations("people"), getLocale()])
+  const desk = await busesFor(actor, eventId, clock.now())
+  if (!desk?.plans) notFound()
+  const { context, nameOf } = desk
+  const wish = { anew: asked.anew === "on", lodgedOnly: asked.lodgedOnly === "on" }
+  const { put, drop, shuttles, seen } = proposeRiders(desk, context, wish, desk.now)
+  const back = `/events/${eventId}/buses`
+  const unplaced = [...new Set(shuttles.flatMap(({ withoutBus }) => withoutBus))]
+  const parties = partyNames(context.participants, people)
+  const split = splitParties(shuttles, context).map((key) => parties.get(key) ?? "")
+  const rows = desk.buses.map(({ id, name, seats, leaderId }) => {
+    const riders = new Set(
+      shuttles.flatMap(({ runs }) => runs.filter(({ busId }) => busId === id).flatMap((run) => run.riders)),
+    )
+    riders.delete(leaderId ?? "")
+    const added = new Set(put.filter(({ busId }) => busId === id).map(({ participationId }) => participationId))
+    return {
+      key: id,
+      cells: [
+        name,
+        t("taken", { taken: loadOf(shuttles, id), seats }),
+        added.size,
+        partiesText([...riders], context.participants, people, locale),
+      ],
+    }
+  })
+  const count = (onBus: boolean): number =>
+    new Set(put.filter(({ busId }) => (busId !== null) === onBus).map((seat) => seat.participationId)).size
+  return (
+    <>
+      <PageHead
+        title={t("propose.title")}
+        lead={t("propose.lead")}
+        actions={<LinkButton href={back}>{t("propose.back")}</LinkButton>}
+      />
+      <div className="flex flex-col gap-4">
+        <form className="flex flex-wrap items-center gap-x-5 gap-y-2">
+          <CheckField name="anew" label={t("propose.anew")} defaultChecked={wish.anew} />
+          {desk.hotels.size > 0 ? (
+            <CheckField name="lodgedOnly" label={t("propose.lodgedOnly")} defaultChecked={wish.lodgedOnly} />
+          ) : null}
+          <Button type="submit">{t("propose.again")}</Button>
+        </form>
+        {unplaced.length > 0 ? (
+          <Callout tone="seal" title={t("propose.unplaced", { count: unplaced.length })}>
+            {listed(unplaced.map(nameOf), locale)}
+          </Callout>
+        ) : null}
+        {split.length > 0 ? (
+          <Callout tone="amber" title={t("propose.split", { names: listed(split, locale) })} />
+        ) : null}
+        <Panel
+          title={t("propose.proposal")}
+          aside={t("propose.summary", { riders: count(true), ownWay: count(false) })}
+          actions={
+            put.length + drop.length > 0 && (
+              <TellingButton
+                tone="primary"
+                label={t("propose.adopt")}
+                done={t("propose.adopted")}
+                action={adoptRidersAction}
+                input={{ ...wish, eventId, seen }}
+                goTo={back}
+              />
+            )
+          }
+        >
+          <PlainTable
+            label={t("propose.proposal")}
+            empty={t("noBuses")}
+            columns={[t("bus"), t("seats"), t("propose.added"), t("riders")]}
+            rows={rows}
+          />
+        </Panel>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,159 @@
+import { useLocale, useTranslations } from "next-intl"
+import { TellingDialog } from "@/components/notices/telling"
+import { Badge } from "@/components/ui/badge"
+import { CheckField, TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import type { BusDesk } from "@/lib/buses/queries/desk"
+import { departuresOf } from "@/lib/buses/rules/words"
+import type { BusRun, Shuttle } from "@/lib/buses/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { scheduledOf } from "@/lib/meetings/rules/upcoming"
+import { isPlenary } from "@/lib/meetings/schema/kinds"
+import { removeRunsAction, saveRunsAction } from "./actions"
+
+type Props = { desk: BusDesk }
+type Departure = { shuttle: Shuttle; run: BusRun; busIds: readonly string[]; about: string }
+
+/** What a new run starts from (minutes). */
+const USUAL = { minutes: 15, after: 10, boarding: 10 }
+
+function BusTicks({ desk, offered, ticked }: Props & { offered?: readonly string[]; ticked?: readonly string[] }) {
+  const t = useTranslations("buses")
+  return (
+    <FieldGroup legend={t("bus")} least={110}>
+      {desk.buses
+        .filter(({ id }) => offered?.includes(id) ?? true)
+        .map(({ id, name }) => (
+          <CheckField key={id} name="busIds[]" value={id} label={name} defaultChecked={ticked?.includes(id) ?? true} />
+        ))}
+    </FieldGroup>
+  )
+}
+
+function RunForm({ desk, departure }: Props & { departure?: Departure }) {
+  const t = useTranslations("buses")
+  const locale = useLocale()
+  const { event, context, shuttles } = desk
+  const open = scheduledOf(context.meetings).filter(({ to }) => to > desk.now)
+  const run = departure?.run ?? {
+    ...USUAL,
+    stop: "",
+    before: event.settings.arriveEarlyMinutes + USUAL.minutes + USUAL.boarding,
+  }
+  const minutes = { type: "number", min: 0, max: 720 } as const
+  return (
+    <TellingDialog
+      wide
+      size="sm"
+      tone={shuttles.length > 0 ? undefined : "primary"}
+      label={t(departure ? "change" : "addRuns")}
+      about={departure?.about}
+      lead={t("runsLead")}
+      submit={t("save")}
+      action={saveRunsAction}
+      fixed={{ eventId: event.id, ...(departure && { meetingIds: [departure.shuttle.meeting.id] }) }}
+    >
+      {departure ? null : (
+        <div className="max-h-64 overflow-y-auto">
+          <input type="hidden" name="meetingIds[]" value="" />
+          <FieldGroup legend={t("meeting")} least={300}>
+            {open.map((meeting) => (
+              <CheckField
+                key={meeting.id}
+                name="meetingIds[]"
+                value={meeting.id}
+                label={`${dayAndTime(fromMinutes(meeting.from), event.zone, locale)} ${meeting.title}`}
+                defaultChecked={shuttles.length === 0 && isPlenary(meeting)}
+              />
+            ))}
+          </FieldGroup>
+          {open.length === 0 ? <p className="m-0 text-ink-2">{t("noMeetings")}</p> : null}
+        </div>
+      )}
+      <BusTicks desk={desk} ticked={departure?.busIds} />
+      <FieldGroup least={200}>
+        <TextField
+          {...minutes}
+          name="before"
+          label={t("before")}
+          hint={t("beforeHint")}
+          defaultValue={run.before ?? ""}
+        />
+        <TextField {...minutes} name="minutes" label={t("minutes")} min={1} required defaultValue={run.minutes} />
+        <TextField {...minutes} name="after" label={t("after")} hint={t("afterHint")} defaultValue={run.after ?? ""} />
+        <TextField name="stop" label={t("stop")} hint={t("runStopHint")} maxLength={60} defaultValue={run.stop} />
+      </FieldGroup>
+    </TellingDialog>
+  )
+}
+
+/** Which buses leave when for which meeting. */
+export function Timetable({ desk }: Props) {
+  const t = useTranslations("buses")
+  const locale = useLocale()
+  const { event, buses, plans } = desk
+  const rows = desk.shuttles.flatMap((shuttle) =>
+    departuresOf(shuttle, { zone: event.zone, locale }).map(({ run, busIds, buses: names, stop, out, back }, at) => {
+      const { id, title, from } = shuttle.meeting
+      const which = busIds.length === buses.length && buses.length > 1 ? t("allBuses") : names
+      const about = `${title} ${which}`
+      const count = shuttle.runs
+        .filter(({ busId }) => busIds.includes(busId))
+        .reduce((sum, { riders }) => sum + riders.length, 0)
+      const isLacking = at === 0 && shuttle.withoutBus.length > 0 && desk.coming.includes(shuttle)
+      return {
+        key: run.id,
+        cells: [
+          <span key="meeting">
+            {dayAndTime(fromMinutes(from), event.zone, locale)}{" "}
+            <Link href={`?meeting=${id}#riders`} className="inline-block min-h-6 text-blue">
+              {title}
+            </Link>{" "}
+            {isLacking ? (
+              <Badge mark tone="seal">
+                {t("peopleWithoutBus", { count: shuttle.withoutBus.length })}
+              </Badge>
+            ) : null}
+          </span>,
+          which,
+          `${stop} → ${shuttle.venue}`,
+          `${out} / ${back}`,
+          count,
+          plans && (
+            <span className="flex gap-2">
+              <RunForm desk={desk} departure={{ shuttle, run, busIds, about }} />
+              <TellingDialog
+                size="sm"
+                label={t("remove")}
+                about={about}
+                lead={t("removeRunsLead")}
+                submit={t("remove")}
+                action={removeRunsAction}
+                fixed={{ eventId: event.id, meetingId: id }}
+              >
+                <BusTicks desk={desk} offered={busIds} />
+              </TellingDialog>
+            </span>
+          ),
+        ],
+      }
+    }),
+  )
+  const columns = [
+    t("meeting"),
+    t("bus"),
+    t("way"),
+    `${t("legs.out")} / ${t("legs.back")}`,
+    t("heads"),
+    ...(plans ? [t("actions")] : []),
+  ]
+  return (
+    <Panel title={t("timetable")} actions={plans && <RunForm desk={desk} />}>
+      <PlainTable label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
+    </Panel>
+  )
+}

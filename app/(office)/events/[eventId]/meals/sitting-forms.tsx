@@ -1,0 +1,174 @@
+import { useLocale, useTranslations } from "next-intl"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
+import type { MealDesk } from "@/lib/meals/queries/meals"
+import { AUDIENCES, MEAL_STYLES, type Sitting } from "@/lib/meals/schema"
+import { kindRules } from "@/lib/meetings/schema/kinds"
+import { CATEGORIES } from "@/lib/people/schema"
+import { planMealsAction, saveSittingAction } from "./actions"
+
+type Props = { desk: MealDesk }
+
+const USUAL_WAVE = 150
+const USUAL_MEALS = [
+  { key: "breakfast", from: "07:00", to: "08:00" },
+  { key: "lunch", from: "12:00", to: "13:00" },
+  { key: "supper", from: "18:00", to: "19:00" },
+] as const
+const HEADS = { type: "number", min: 0, max: 20_000 } as const
+
+function CategoryTicks({ ticked = [] }: { ticked?: readonly string[] }) {
+  const t = useTranslations("meals")
+  const people = useTranslations("people")
+  return (
+    <FieldGroup legend={t("onlyCategories")} least={110}>
+      {CATEGORIES.map((category) => (
+        <CheckField
+          key={category}
+          name="categories[]"
+          value={category}
+          label={people(`category.${category}`)}
+          defaultChecked={ticked.includes(category)}
+        />
+      ))}
+    </FieldGroup>
+  )
+}
+
+/** Three meals on each day of the event, in one form. */
+export function PlanMealsForm({ desk: { event, sittings, context } }: Props) {
+  const t = useTranslations("meals")
+  const isLodging = context.lodging.needs.length + context.lodging.stays.length > 0
+  return (
+    <FormDialog
+      wide
+      tone={sittings.length > 0 ? undefined : "primary"}
+      label={t("planMeals")}
+      lead={t("planMealsLead")}
+      submit={t("save")}
+      action={planMealsAction}
+      fixed={{ eventId: event.id }}
+    >
+      <FieldGroup least={160}>
+        <TextField name="firstDay" label={t("firstDay")} type="date" required defaultValue={event.startsOn} />
+        <TextField name="lastDay" label={t("lastDay")} type="date" required defaultValue={event.endsOn} />
+        <TextField name="place" label={t("place")} maxLength={60} defaultValue={sittings[0]?.place} />
+        <TextField
+          {...HEADS}
+          name="waveSize"
+          label={t("waveSize")}
+          hint={t("waveSizeHint")}
+          defaultValue={USUAL_WAVE}
+        />
+      </FieldGroup>
+      {USUAL_MEALS.map(({ key, from, to }, at) => (
+        <FieldGroup key={key} legend={t(`usual.${key}`)} least={120}>
+          <input type="hidden" name={`meals.${at}.name`} value={t(`usual.${key}`)} />
+          <CheckField name={`meals.${at}.wanted`} label={t("wanted")} defaultChecked />
+          <TextField name={`meals.${at}.from`} label={t("from")} type="time" required defaultValue={from} />
+          <TextField name={`meals.${at}.to`} label={t("to")} type="time" required defaultValue={to} />
+          <TextField name={`meals.${at}.price`} label={t("price")} inputMode="decimal" maxLength={20} />
+          <SelectField
+            name={`meals.${at}.audience`}
+            label={t("audience")}
+            defaultValue={isLodging && key === "breakfast" ? "lodged" : "everybody"}
+          >
+            {optionsFor(["everybody", "lodged"] as const, (audience) => t(`audiences.${audience}`))}
+          </SelectField>
+        </FieldGroup>
+      ))}
+      <CategoryTicks />
+    </FormDialog>
+  )
+}
+
+export function SittingForm({ desk: { event, sittings, context }, sitting }: Props & { sitting?: Sitting }) {
+  const t = useTranslations("meals")
+  const locale = useLocale()
+  const { zone } = event
+  const linked = new Set(sittings.filter((other) => other.id !== sitting?.id).map(({ meetingId }) => meetingId))
+  const meetings = context.meetings
+    .filter(
+      ({ id, kind, cancelled }) =>
+        id === sitting?.meetingId || (kindRules(kind).meal === "isMeal" && !cancelled && !linked.has(id)),
+    )
+    .map(({ id, title, from }) => ({
+      id,
+      name: from === null ? title : `${dayAndTime(fromMinutes(from), zone, locale)} ${title}`,
+    }))
+  const clock = (end: "from" | "to"): string =>
+    sitting ? timeOf(fromMinutes(sitting[end]), zone) : USUAL_MEALS[1][end]
+  return (
+    <FormDialog
+      wide
+      size="sm"
+      label={t(sitting ? "change" : "add")}
+      submit={t("save")}
+      action={saveSittingAction}
+      fixed={{ eventId: event.id, sittingId: sitting?.id ?? null, revision: sitting?.revision }}
+    >
+      <FieldGroup least={160}>
+        <TextField
+          name="name"
+          label={t("name")}
+          required
+          maxLength={40}
+          defaultValue={sitting?.name ?? t("usual.lunch")}
+        />
+        <TextField
+          name="day"
+          label={t("day")}
+          type="date"
+          defaultValue={sitting ? dayOf(fromMinutes(sitting.from), zone) : event.startsOn}
+        />
+        <TextField name="from" label={t("from")} type="time" defaultValue={clock("from")} />
+        <TextField name="to" label={t("to")} type="time" defaultValue={clock("to")} />
+        <TextField name="place" label={t("place")} maxLength={60} defaultValue={sitting?.place} />
+        <SelectField name="style" label={t("style")} defaultValue={sitting?.style}>
+          {optionsFor(MEAL_STYLES, (style) => t(`styles.${style}`))}
+        </SelectField>
+        <TextField
+          name="price"
+          label={t("price")}
+          inputMode="decimal"
+          maxLength={20}
+          defaultValue={sitting?.priceFen ? sitting.priceFen / 100 : ""}
+        />
+        <SelectField name="audience" label={t("audience")} defaultValue={sitting?.audience}>
+          {optionsFor(AUDIENCES, (audience) => t(`audiences.${audience}`))}
+        </SelectField>
+      </FieldGroup>
+      <SelectField
+        name="meetingId"
+        label={t("meeting")}
+        hint={t("meetingHint")}
+        defaultValue={sitting?.meetingId ?? ""}
+      >
+        <option value="">{t("noMeeting")}</option>
+        {namedOptions(meetings)}
+      </SelectField>
+      <CategoryTicks ticked={sitting?.categories} />
+      <FieldGroup least={200}>
+        <TextField
+          {...HEADS}
+          name="extra"
+          label={t("extra")}
+          hint={t("extraHint")}
+          defaultValue={sitting?.extra ?? 0}
+        />
+        <TextField {...HEADS} name="extraPacked" label={t("extraPacked")} defaultValue={sitting?.extraPacked ?? 0} />
+        <TextField
+          {...HEADS}
+          name="waveSize"
+          label={t("waveSize")}
+          hint={t("waveSizeHint")}
+          defaultValue={sitting?.waveSize ?? USUAL_WAVE}
+        />
+      </FieldGroup>
+      <TextAreaField name="note" label={t("note")} rows={2} maxLength={500} defaultValue={sitting?.note} />
+    </FormDialog>
+  )
+}

@@ -1,0 +1,31 @@
+import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { boardingDeed } from "@/lib/buses/schema/asks"
+import { markBoarding } from "@/lib/buses/store/boarding"
+import { leaderView, leadsBus } from "@/lib/buses/store/leader"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { gonePage } from "../document"
+
+type Context = { params: Promise<{ link: string }> }
+
+/** The phone of a bus leader. */
+export const GET = route({}, async (request: Request, { params }: Context) => {
+  const leader = await delegateByToken((await params).link)
+  if (!leader || !(await leadsBus(leader))) return gonePage()
+  return offlinePage(request, {
+    page: "bus",
+    title: (locale) => wordsFor(locale, "buses")("phonePage.title"),
+    words: ["buses"],
+  })
+})
+
+export const POST = route(OFFLINE_DOOR, async (request: Request, { params }: Context) => {
+  const leader = await delegateByToken((await params).link, { polled: true })
+  if (!leader) return offlineGone()
+  return offlineSync(request, {
+    deed: boardingDeed,
+    take: (entry) => markBoarding(leader, entry),
+    view: (now) => leaderView(leader, now),
+  })
+})
