@@ -227,7 +227,8 @@ async function makeLinks(): Promise<void> {
 /** Empties the database and makes the two events. */
 export async function makeWorld(): Promise<void> {
   const tables = await tableNames()
-  await asOwner(`TRUNCATE ${tables.join(", ")} CASCADE`)
+  // TRUNCATE makes new files for every table and index, which takes many times as long. A replica runs no triggers.
+  await asOwner(`SET session_replication_role = replica; ${tables.map((table) => `DELETE FROM ${table}`).join("; ")}`)
   await defineFingerprint(tables)
   const days = { startsOn: "2027-01-12", endsOn: "2027-01-15" }
   await db().event.createMany({
