@@ -20,6 +20,7 @@ export type FormName =
   | "endorse"
   | "name-approver"
   | "channels"
+  | "save-note"
 
 type Props = {
   link: string
@@ -30,16 +31,18 @@ type Props = {
   fields: Readonly<Record<string, string | number>>
   /** A form with a file goes to this page of the link, whose door is wide enough. */
   filesTo?: string
+  /** A form that leads back to a page with parameters goes to that page of the link. */
+  to?: string
   className?: string
   children: ReactNode
 }
 
 /** A plain form. With the page's script (app/p/script.js) it survives a failed post. */
-export function PostForm({ link, name, failed, fields, filesTo, className, children }: Props) {
+export function PostForm({ link, name, failed, fields, filesTo, to, className, children }: Props) {
   return (
     <form
       method="post"
-      action={`/p/${link}${filesTo ?? `/forms/${name}`}`}
+      action={`/p/${link}${filesTo ?? to ?? `/forms/${name}`}`}
       encType={filesTo && "multipart/form-data"}
       data-failed={failed}
       className={className}

@@ -4,4 +4,5 @@ import type { ComponentType } from "react"
 export const OFFLINE_PAGES: Readonly<Record<string, () => Promise<ComponentType>>> = {
   team: async () => (await import("./team/page")).TeamPage,
   bus: async () => (await import("./bus/page")).BusPage,
+  copies: async () => (await import("./copies/page")).CopiesPage,
 }

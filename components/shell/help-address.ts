@@ -44,6 +44,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/attendance/*/elections`]: "votes",
   [`${EVENT}/attendance/**`]: "check-in",
   [`${EVENT}/absences/**`]: "check-in",
+  [`${EVENT}/materials/**`]: "materials",
   [`${EVENT}/print`]: "printing",
   [`${EVENT}/handbook`]: "handbook",
   [`${EVENT}/coverage`]: "coverage",

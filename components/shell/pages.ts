@@ -51,6 +51,7 @@ export const EVENT_PAGES = {
   coverage: { entry: "logistics", path: "/coverage", office: true },
   buses: { entry: "logistics", path: "/buses", office: true },
   meals: { entry: "logistics", path: "/meals", office: true },
+  materials: { entry: "logistics", path: "/materials", office: true },
   command: { entry: "onSite", path: "/command", office: true },
   attendance: { entry: "onSite", path: "/attendance" },
   runSheets: { entry: "onSite", path: "/run-sheets" },

@@ -18,6 +18,7 @@ export const MANUAL_PAGES = [
   "late-change",
   "check-in",
   "votes",
+  "materials",
   "printing",
   "handbook",
   "coverage",

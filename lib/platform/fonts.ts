@@ -20,7 +20,7 @@ const SCRIPTS = [
 const pathOf = (face: string): string => path.join(productRoot(), "node_modules/@expo-google-fonts", face)
 
 /** The library is loaded only now: most commands that could need it never do, and it takes a tenth of a second. */
-function openFont(file: string) {
+export function openFont(file: string) {
   const fontkit: typeof import("fontkit") = createRequire(path.join(productRoot(), "package.json"))("fontkit")
   return fontkit.create(readFileSync(file))
 }
@@ -43,6 +43,12 @@ export const printFontFiles = (): string[] => [
   ...[SANS, SANS_BOLD, SERIF_BOLD, SERIF, ...SCRIPTS].map(pathOf),
   ...officeFonts(),
 ]
+
+/** The font in which a Chinese font is drawn that somebody's PDF names and does not embed. */
+export const standInFontFile = (face: "sans" | "serif"): string => pathOf(face === "sans" ? SANS : SERIF)
+
+/** The fonts in which a name is looked for when it is drawn into a picture, in this order. */
+export const letteringFontFiles = (): string[] => [...[SANS, ...SCRIPTS].map(pathOf), ...officeFonts()]
 
 /** Code points a font can draw. */
 type Coverage = { has(codePoint: number): boolean }

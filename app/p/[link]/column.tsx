@@ -3,12 +3,15 @@ import { EmptyState } from "@/components/ui/panel"
 import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
 import { SIZES, type TextSize } from "./text-size"
 
+/** `wide`: it fills a tablet. */
+type ColumnProps = { link?: string; size: TextSize; wide?: boolean; children: ReactNode }
+
 /** A narrow column in the text size chosen by the reader, with the script of the pages of `link`. All sizes inside are in em. */
-export function Column({ link, size, children }: { link?: string; size: TextSize; children: ReactNode }) {
+export function Column({ link, size, wide, children }: ColumnProps) {
   return (
     <main
       className="mx-auto min-h-screen max-w-[40rem] border-line-2 border-x bg-paper pb-16 print:max-w-none print:border-0"
-      style={{ fontSize: SIZES[size] }}
+      style={{ fontSize: SIZES[size], maxWidth: wide ? "64rem" : undefined }}
     >
       {children}
       {link ? (

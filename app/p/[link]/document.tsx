@@ -11,7 +11,7 @@ import { Column, NoPage } from "./column"
 import { currentTextSize } from "./text-size"
 import { ownWords } from "./words"
 
-type Head = { title: string; link?: string; status?: number }
+type Head = { title: string; link?: string; status?: number; wide?: boolean }
 
 export const pageHeaders = () => ({
   ...policyHeaders(pagePolicy([])),
@@ -20,7 +20,7 @@ export const pageHeaders = () => ({
 })
 
 /** A whole page as plain HTML (docs/design/personal-pages.md). `content` uses no hooks and waits for nothing. */
-export async function htmlPage({ title, link, status = 200 }: Head, content: ReactNode): Promise<Response> {
+export async function htmlPage({ title, link, status = 200, wide }: Head, content: ReactNode): Promise<Response> {
   // The framework refuses a static import of it, for fear that it reaches a browser.
   const { renderToStaticMarkup } = await import("react-dom/server")
   const html = renderToStaticMarkup(
@@ -38,7 +38,7 @@ export async function htmlPage({ title, link, status = 200 }: Head, content: Rea
         {link ? <link rel="manifest" href={`/p/${link}/manifest.webmanifest`} /> : null}
       </head>
       <body>
-        <Column link={link} size={await currentTextSize()}>
+        <Column link={link} size={await currentTextSize()} wide={wide}>
           {content}
         </Column>
       </body>

@@ -45,7 +45,7 @@ export type ReportBlock =
     }
   /** Numbered notes, with the place of a seal beside them. */
   | { readonly kind: "sealed"; readonly lines: readonly string[]; readonly seal: string }
-  /** Cards to cut apart; `qr` is SVG. */
+  /** Cards to cut apart; `qr` is SVG. Without it, `code` stands large in its place. */
   | {
       readonly kind: "badges"
       readonly event: string

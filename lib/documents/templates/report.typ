@@ -48,7 +48,7 @@
       text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)),
       text(size: 9pt, card.line),
     ),
-    align(center, stack(spacing: 2.5mm, image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code))),
+    align(center, stack(spacing: 2.5mm, ..if card.qr == "" { (text(size: 20pt, weight: "bold", card.code),) } else { (image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code)) })),
   ))
 })
 

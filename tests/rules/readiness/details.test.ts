@@ -11,6 +11,7 @@ import { BUS_AND_MEAL_FAULTS, busAndMealFacts, cleanBusesAndMeals } from "./bus-
 import { cleanEvent } from "./clean-event"
 import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
+import { cleanMaterials, MATERIAL_FAULTS } from "./material-faults"
 import { cleanNotices, NOTICE_FAULTS } from "./notice-faults"
 import { cleanSchedule, SCHEDULE_FAULTS } from "./schedule-faults"
 import { cleanSeats, SEAT_FAULTS, seatFacts } from "./seat-faults"
@@ -49,6 +50,7 @@ const GROUNDS = [
     { dead_on_list: ({ dead }, n) => dead.push({ id: `p${n}`, name: "赵德厚" }) },
     (facts) => facts,
   ),
+  ground("materials", cleanMaterials, MATERIAL_FAULTS, (event) => event, 1),
   ground("notices", cleanNotices, NOTICE_FAULTS, (event) => event),
   ground("schedule", cleanSchedule, SCHEDULE_FAULTS, (schedule) => schedule),
   ground("seats", cleanSeats, SEAT_FAULTS, seatFacts),

@@ -10,6 +10,7 @@ import { db } from "@/lib/platform/db"
 import { draftSheetAsk } from "@/lib/run-sheet/schema"
 import { draftRunSheet } from "@/lib/run-sheet/store/edit"
 import { makeUser } from "@/tests/support/users"
+import { readablePaper } from "../materials/papers"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
 import { roundWithSecrets } from "./veteran-secrets"
@@ -122,6 +123,7 @@ export async function eventWithSecrets() {
   const riders = { create: { participationId } }
   await db().bus.create({ data: { eventId, name: "1号车", seats: 9, leaderId: idOf("周海燕"), runs, riders } })
   await db().sitting.create({ data: { eventId, name: "午餐", startsAt: later(60), endsAt: later(120) } })
+  const materialId = await readablePaper(organiser, { eventId, meetingId, collectorIds: [idOf("周海燕")] }, later(0))
   const { letterId } = accepted(await draftLetter(organiser, { eventId, kind: "meeting", meetingId }))
   const { id: recipientId } = await db().noticeRecipient.findFirstOrThrow({ where: { participationId: idOf("张三") } })
   const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: session.planId } })
@@ -138,6 +140,7 @@ export async function eventWithSecrets() {
   const veteran = { address: SECRETS.homeAddress.text, health: SECRETS.healthRemark.text }
   const ids = {
     ...(await roundWithSecrets(organiser.id, personId, holder.personId, veteran)),
+    materialId,
     bodyId,
     personId,
     eventId,

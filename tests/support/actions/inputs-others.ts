@@ -69,6 +69,7 @@ export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   "name-approver": { unit: "教育局", role: "approver", participationId: staffId },
   channels: { 0: "mail" },
   "accept-tasks": {},
+  "save-note": { materialId: "paper", version: "1", page: "1", text: "" },
   "finish-task": { taskId, result: "已发完" },
   acknowledge: { version: "1" },
   answer: { recipientId, version: "0", answer: "ATTEND" },

@@ -4,6 +4,7 @@ import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
 import { directoryInputs } from "./inputs-directory"
+import { materialInputs } from "./inputs-materials"
 import { meetingInputs } from "./inputs-meetings"
 import { noticeInputs } from "./inputs-notices"
 import { otherInputs } from "./inputs-others"
@@ -39,6 +40,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...directoryInputs,
   ...veteranInputs,
   ...meetingInputs,
+  ...materialInputs,
   ...seatingInputs,
   ...roomInputs,
   ...smallMeetingInputs,

@@ -4,6 +4,8 @@ import { acknowledgeVersion, type LinkedDelegate } from "@/lib/accounts/store/de
 import { selfCheckInAsk } from "@/lib/attendance/schema/asks"
 import { checkInSelf } from "@/lib/attendance/store/self"
 import { accept } from "@/lib/kernel/outcome"
+import { noteAsk } from "@/lib/materials/schema/asks"
+import { saveNote } from "@/lib/materials/store/notes"
 import { answerNotice } from "@/lib/notices/store/answer"
 import { markPublishedRead } from "@/lib/notices/store/read"
 import { clock } from "@/lib/platform/clock"
@@ -61,6 +63,11 @@ const finish = delegateForm(
   },
 )
 
+const note = delegateForm("delegate.save_note", noteAsk, async (delegate, ask) => {
+  const outcome = await saveNote(delegate, ask, clock.now())
+  return outcome.ok ? accept(ask.text === "" ? "noteRemoved" : "noteSaved") : outcome
+})
+
 /** Forms that lead back to another page than the first. */
 export const PAGE_OF_FORM: Partial<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(DAY_FORMS).map((name) => [name, "/day"])),
@@ -69,6 +76,7 @@ export const PAGE_OF_FORM: Partial<Record<string, string>> = {
   "check-in": "/check-in",
   "accept-tasks": "/tasks",
   "finish-task": "/tasks",
+  "save-note": "/materials",
 }
 
 const forms = {
@@ -77,6 +85,7 @@ const forms = {
   channels: channelsForm,
   "accept-tasks": acceptTasks,
   "finish-task": finish,
+  "save-note": note,
   "check-in": checkIn,
   acknowledge,
   answer,

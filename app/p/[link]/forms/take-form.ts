@@ -8,17 +8,18 @@ import { FORMS, PAGE_OF_FORM } from "./forms"
 /**
  * Takes a form of a delegate's pages, and leads to their page with the result (`?said=`, `?refused=`). The page's script gets
  * that address, or the refusal in words, so that it can keep what was typed. `fields` is asked only for a link that is valid.
+ * `page`: where it leads, if that depends on more than the form; it ends with "?" or "&".
  */
 export async function takeForm(
   request: Request,
-  { link, form }: { link: string; form: string },
+  { link, form, page = `${PAGE_OF_FORM[form] ?? ""}?` }: { link: string; form: string; page?: string },
   fields: () => Promise<unknown>,
 ): Promise<Response> {
   const take = FORMS.get(form)
   const delegate = take && (await delegateByToken(link))
   if (!take || !delegate) return gonePage()
   const outcome = await take(delegate, await fields())
-  const location = `/p/${link}${PAGE_OF_FORM[form] ?? ""}?${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
+  const location = `/p/${link}${page}${outcome.ok ? `said=${outcome.value}` : `refused=${outcome.refusal.code}`}`
   if (request.headers.get("accept") !== "application/json")
     return new Response(null, { status: 303, headers: { location } })
   if (outcome.ok) return Response.json({ location })

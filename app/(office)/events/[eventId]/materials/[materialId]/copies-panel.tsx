@@ -1,0 +1,95 @@
+import { getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { buttonClass } from "@/components/ui/button"
+import { TextField } from "@/components/ui/field"
+import { KeepFresh } from "@/components/ui/keep-fresh"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { locatedCopies } from "@/lib/materials/queries/copy-desk"
+import type { MaterialDesk } from "@/lib/materials/queries/materials"
+import { copyNumberText } from "@/lib/materials/rules/copies"
+import { isMissing } from "@/lib/materials/rules/standing"
+import { materialPath, whereaboutsText } from "@/lib/materials/rules/words"
+import type { Material } from "@/lib/materials/schema"
+import { signMissingAction } from "../actions"
+import { SheetLinks } from "../parts"
+
+/** The register that is printed names them all. */
+const SHOWN = 50
+
+/** The numbered copies that are out, with where their holders are. */
+export async function CopiesPanel({
+  material,
+  desk,
+  mayKeep,
+}: {
+  material: Material
+  desk: MaterialDesk
+  mayKeep: boolean
+}) {
+  const [t, changes] = await Promise.all([getTranslations("materials"), getTranslations("changes")])
+  const { eventId, id: materialId, copies } = material
+  if (copies.length === 0)
+    return (
+      <Panel padded title={t("copies.title")}>
+        {t("copies.unnumbered")}
+      </Panel>
+    )
+  const missing = (await locatedCopies(material, desk)).filter(isMissing)
+  const out = copies.filter(({ outAt }) => outAt !== null).length
+  const words = { t, changes, zone: desk.event.zone }
+  return (
+    <div id="copies">
+      <KeepFresh seconds={15} />
+      <Panel
+        title={t("copies.title")}
+        aside={`${t("desk.range", { last: copies.at(-1)?.number ?? 0 })} · ${t("desk.tally.back", { out, back: out - missing.length })}`}
+        actions={
+          <>
+            <SheetLinks eventId={eventId} kinds={["copies", "register"]} about={{ material: materialId }} />
+            {desk.mayEdit && missing.length > 0 ? (
+              <FormDialog
+                size="sm"
+                label={t("copies.sign")}
+                lead={t("copies.signLead", { count: missing.length })}
+                submit={t("copies.sign")}
+                action={signMissingAction}
+                fixed={{ eventId, materialId, numbers: missing.map(({ number }) => number) }}
+              >
+                <TextField name="reason" label={t("copies.reason")} required minLength={2} maxLength={200} />
+              </FormDialog>
+            ) : null}
+            {mayKeep ? (
+              <a
+                href={`${materialPath(material)}/copies`}
+                target="_blank"
+                rel="noopener"
+                className={buttonClass("primary", "sm")}
+              >
+                {t("desk.open")}
+              </a>
+            ) : null}
+          </>
+        }
+      >
+        <PlainTable
+          label={t("copies.title")}
+          columns={[t("column.copy"), t("column.person"), t("copies.where"), t("column.remark")]}
+          empty={t(out === 0 ? "copies.noneOut" : "desk.allBack")}
+          rows={missing.slice(0, SHOWN).map((copy) => ({
+            key: String(copy.number),
+            cells: [
+              copyNumberText(copy.number),
+              copy.name,
+              whereaboutsText(copy, words),
+              copy.signedBy ? t("signed", { name: copy.signedBy, reason: copy.signedReason }) : t("copies.notBack"),
+            ],
+          }))}
+        />
+        {missing.length > SHOWN ? (
+          <p className="m-0 px-4 py-2 text-ink-2">{t("copies.more", { count: missing.length - SHOWN })}</p>
+        ) : null}
+      </Panel>
+    </div>
+  )
+}

@@ -1,0 +1,37 @@
+import type { MaterialDesk } from "@/lib/materials/queries/materials"
+import { displayNames } from "@/lib/people/rules/display-names"
+
+export type PersonChoice = { readonly id: string; readonly name: string; readonly group: string }
+export type MaterialChoices = {
+  readonly eventId: string
+  readonly nextNumber: number
+  readonly meetings: readonly { readonly id: string; readonly name: string; readonly agenda: readonly string[] }[]
+  readonly people: readonly PersonChoice[]
+  readonly staffIds: readonly string[]
+}
+
+/** What the forms of papers offer. `noGroup`: the heading of those without a delegation. */
+export function choicesOf(
+  { event, meetings, participants, materials }: MaterialDesk,
+  noGroup: string,
+): MaterialChoices {
+  const names = displayNames(participants)
+  const isOffered = (id: string): boolean => materials.some(({ meetingId }) => meetingId === id)
+  return {
+    eventId: event.id,
+    nextNumber: Math.max(0, ...materials.map(({ number }) => number)) + 1,
+    meetings: meetings
+      .filter(({ id, cancelled }) => !cancelled || isOffered(id))
+      .map(({ id, code, title, agenda }) => ({
+        id,
+        name: `${code} ${title}`.trim(),
+        agenda: agenda.map((item) => item.title),
+      })),
+    people: participants.map(({ id, name, groupName }) => ({
+      id,
+      name: names.get(id) ?? name,
+      group: groupName || noGroup,
+    })),
+    staffIds: participants.filter(({ category }) => category === "STAFF").map(({ id }) => id),
+  }
+}

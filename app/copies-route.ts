@@ -1,0 +1,23 @@
+// The page at a door for numbered copies, which users reach from the paper and its collectors by their personal links.
+
+import type { Actor } from "@/lib/kernel/actor"
+import { copyDeskFor, type OneMaterial } from "@/lib/materials/queries/copy-desk"
+import { copyDeed } from "@/lib/materials/schema/desk"
+import { takeCopyDeed } from "@/lib/materials/store/copies"
+import { wordsFor } from "@/lib/platform/messages"
+import { offlinePage, offlineSync } from "./offline-route"
+
+export const copiesPage = (request: Request): Promise<Response> =>
+  offlinePage(request, {
+    page: "copies",
+    title: (locale) => wordsFor(locale, "materials")("desk.open"),
+    words: ["materials", "changes"],
+    readsCodes: true,
+  })
+
+export const syncCopies = (request: Request, actor: Actor, ask: OneMaterial): Promise<Response> =>
+  offlineSync(request, {
+    deed: copyDeed,
+    take: (entry) => takeCopyDeed(actor, ask, entry),
+    view: () => copyDeskFor(actor, ask),
+  })

@@ -1,0 +1,26 @@
+import { copiesPage, syncCopies } from "@/app/copies-route"
+import { OFFLINE_DOOR, offlineGone } from "@/app/offline-route"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { numberedFor } from "@/lib/materials/queries/copy-desk"
+import { route } from "@/lib/platform/route"
+import { gonePage } from "../../../document"
+
+type Context = { params: Promise<{ link: string; materialId: string }> }
+
+/** The holder of the link, if they collect the copies of this paper. */
+async function collectorOf({ params }: Context) {
+  const { link, materialId } = await params
+  const actor = await delegateByToken(link)
+  if (!actor) return null
+  const ask = { eventId: actor.eventId, materialId }
+  return (await numberedFor(actor, ask)) && { actor, ask }
+}
+
+export const GET = route({}, async (request: Request, context: Context) =>
+  (await collectorOf(context)) ? copiesPage(request) : gonePage(),
+)
+
+export const POST = route(OFFLINE_DOOR, async (request: Request, context: Context) => {
+  const collector = await collectorOf(context)
+  return collector ? syncCopies(request, collector.actor, collector.ask) : offlineGone()
+})

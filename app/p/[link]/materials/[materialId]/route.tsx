@@ -1,0 +1,169 @@
+import { Send } from "@/components/itinerary/form-parts"
+import type { OwnWords } from "@/components/itinerary/own-words"
+import { PostForm } from "@/components/itinerary/post-form"
+import { AnswerMessage } from "@/components/itinerary/said"
+import { Badge } from "@/components/ui/badge"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { type OwnPaper, ownNotes, readingOf } from "@/lib/materials/queries/reading"
+import { MATERIAL_LIMITS } from "@/lib/materials/schema"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { NoPage } from "../../column"
+import { crashPage, gonePage, htmlPage } from "../../document"
+import { takeForm } from "../../forms/take-form"
+import { ownWords } from "../../words"
+import { BUTTON, INPUT, NoteList, pagePath, searchPart } from "../parts"
+
+type Params = { link: string; materialId: string }
+type AtPage = { link: string; words: OwnWords; paper: OwnPaper; page: number }
+
+function Turning({ link, words, paper: { id, pages }, page }: AtPage) {
+  const t = wordsFor(words.locale, "materials")
+  const turn = (to: number, label: string) =>
+    to < 1 || to > pages ? (
+      <span className="flex-1" />
+    ) : (
+      <a href={pagePath(link, id, to)} className={`${BUTTON} flex-1`}>
+        {label}
+      </a>
+    )
+  return (
+    <nav
+      aria-label={t("reading.turning")}
+      className="sticky bottom-0 flex items-center gap-2 border-line border-y bg-paper px-3 py-2"
+    >
+      {turn(page - 1, t("reading.previous"))}
+      <span className="whitespace-nowrap px-2">
+        {page} / {pages}
+      </span>
+      {turn(page + 1, t("reading.next"))}
+    </nav>
+  )
+}
+
+function NoteForm({ link, words, paper, page, text }: AtPage & { text: string }) {
+  const t = wordsFor(words.locale, "materials")
+  const fields = { materialId: paper.id, version: paper.version, page }
+  return (
+    <PostForm
+      link={link}
+      failed={words.t("postFailed")}
+      name="save-note"
+      to={`/materials/${paper.id}?page=${page}`}
+      fields={fields}
+    >
+      <label className="block">
+        <span className="block font-semibold">{t("reading.note")}</span>
+        <textarea
+          name="text"
+          rows={4}
+          maxLength={MATERIAL_LIMITS.note}
+          defaultValue={text}
+          className={`${INPUT} w-full py-2`}
+        />
+      </label>
+      <p className="mt-0 mb-2 text-[0.85em] text-ink-2">{t("reading.noteHint")}</p>
+      <Send>{t("reading.saveNote")}</Send>
+    </PostForm>
+  )
+}
+
+async function readingPage({ link, materialId }: Params, search: URLSearchParams): Promise<Response> {
+  const reader = await delegateByToken(link)
+  if (!reader) return gonePage()
+  const words = await ownWords()
+  const t = wordsFor(words.locale, "materials")
+  const paper = (await readingOf(reader, clock.now())).papers.find(({ id }) => id === materialId)
+  const back = (
+    <a href={`/p/${link}/materials`} className="mx-4 mt-2 inline-flex min-h-9 items-center text-blue">
+      ← {t("reading.title")}
+    </a>
+  )
+  if (!paper)
+    return htmlPage(
+      { title: t("reading.closed"), link, status: 404 },
+      <>
+        {back}
+        <NoPage title={t("reading.closed")}>{t("reading.closedLead")}</NoPage>
+      </>,
+    )
+  const page = Math.min(paper.pages, Math.max(1, Math.trunc(Number(search.get("page"))) || 1))
+  const at = { link, words, paper, page }
+  const notes = await ownNotes(reader, paper.id)
+  const own = notes.find((note) => note.version === paper.version && note.page === page)
+  return htmlPage(
+    { title: `${paper.title} · ${t("reading.page", { page })}`, link, wide: true },
+    <>
+      {back}
+      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
+      <div className="flex flex-col gap-1 px-4 pb-2">
+        <h1 className="m-0 break-words font-bold font-serif text-[1.15em]">
+          {paper.title} {paper.isInternal ? <Badge tone="amber">{t("secrecies.internal")}</Badge> : null}
+        </h1>
+        {paper.version > 1 ? (
+          <p className="m-0 text-[0.9em] text-ink-2">
+            {t("versionOf", { number: paper.version })} · {paper.changes}
+          </p>
+        ) : null}
+        {await searchPart({ link, words }, [paper], search, page)}
+      </div>
+      <div>
+        {/* biome-ignore lint/performance/noImgElement: plain HTML, and the picture must not pass through a cache */}
+        <img
+          src={`/p/${link}/materials/${paper.id}/picture?page=${page}`}
+          alt={t("reading.picture", { page })}
+          className="block min-h-[16rem] w-full border-line border-t bg-white"
+        />
+        <Turning {...at} />
+      </div>
+      <div className="flex flex-col gap-3 px-4 pt-3">
+        <NoteForm {...at} text={own?.text ?? ""} />
+        <form className="flex items-center gap-2">
+          <label className="flex flex-1 items-center justify-between gap-2">
+            {t("reading.goTo")}
+            <input
+              type="number"
+              name="page"
+              min={1}
+              max={paper.pages}
+              defaultValue={page}
+              required
+              className={`${INPUT} w-24`}
+            />
+          </label>
+          <button type="submit" className={BUTTON}>
+            {t("reading.go")}
+          </button>
+        </form>
+        <NoteList
+          link={link}
+          words={words}
+          notes={notes.filter((note) => note !== own)}
+          papers={[paper]}
+          to={`/materials/${paper.id}?page=${page}`}
+        />
+      </div>
+    </>,
+  )
+}
+
+/** One page of a paper. It needs no script, so that any browser shows it. */
+export const GET = route({}, async (request: Request, { params }: { params: Promise<Params> }) =>
+  readingPage(await params, new URL(request.url).searchParams).catch(crashPage),
+)
+
+/** The longest note in Chinese, percent-encoded (bytes). */
+const LARGEST = 30_000
+
+/** Takes a note, and leads back to the page on which it was written. */
+export const POST = route(
+  { writes: true, bytes: LARGEST },
+  async (request: Request, { params }: { params: Promise<Params> }) => {
+    const { link, materialId } = await params
+    const page = `/materials/${encodeURIComponent(materialId)}?page=${Number(new URL(request.url).searchParams.get("page")) || 1}&`
+    return takeForm(request, { link, form: "save-note", page }, async () =>
+      Object.fromEntries(new URLSearchParams(await request.text())),
+    )
+  },
+)

@@ -1,0 +1,65 @@
+import { Badge } from "@/components/ui/badge"
+import { EmptyState } from "@/components/ui/panel"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { ownNotes, readingOf } from "@/lib/materials/queries/reading"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { crashPage, gonePage } from "../document"
+import { type LinkContext, subPage } from "../sub-page"
+import { ownWords } from "../words"
+import { NoteList, pagePath, searchPart } from "./parts"
+
+async function papersPage(link: string, search: URLSearchParams): Promise<Response> {
+  const reader = await delegateByToken(link)
+  if (!reader) return gonePage()
+  const words = await ownWords()
+  const t = wordsFor(words.locale, "materials")
+  const { papers, zone } = await readingOf(reader, clock.now())
+  return subPage(
+    link,
+    words,
+    t("reading.title"),
+    search,
+    <>
+      {papers.length === 0 ? (
+        <EmptyState title={t("reading.none")}>{t("reading.noneLead")}</EmptyState>
+      ) : (
+        await searchPart({ link, words }, papers, search)
+      )}
+      {[...groupedBy(papers, ({ meeting }) => meeting)].map(([meeting, own]) => (
+        <section key={meeting} className="flex flex-col gap-2">
+          <h2 className="m-0 font-semibold text-[1em]">{meeting || t("wholeEvent")}</h2>
+          {own.map(({ id, title, agendaItem, version, pages, readUntil, isInternal }) => (
+            <a
+              key={id}
+              href={pagePath(link, id, 1)}
+              className="block break-words rounded-lg border border-line bg-white px-3 py-2 text-ink no-underline"
+            >
+              <span className="font-semibold">{title}</span>{" "}
+              {isInternal ? <Badge tone="amber">{t("secrecies.internal")}</Badge> : null}
+              <span className="block text-[0.9em] text-ink-2">
+                {[
+                  agendaItem,
+                  t("versionOf", { number: version }),
+                  t("pages", { count: pages }),
+                  readUntil && t("reading.until", { time: dayAndTime(new Date(readUntil), zone, words.locale) }),
+                ]
+                  .filter(Boolean)
+                  .join(" · ")}
+              </span>
+            </a>
+          ))}
+        </section>
+      ))}
+      <NoteList link={link} words={words} notes={await ownNotes(reader)} papers={papers} />
+    </>,
+  )
+}
+
+/** The papers that the holder of the link may read now, and their notes. */
+export const GET = route({}, async (request: Request, { params }: LinkContext) =>
+  papersPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
+)

@@ -1,0 +1,22 @@
+import type { Trial } from "./inputs"
+import { WORLD } from "./world"
+
+const { eventId, meetingId, personId } = WORLD
+const paper = { eventId, materialId: "paper" }
+const version = { ...paper, version: 1 }
+const onPaper = (input: object): Trial => ({ input, mayRefuse: ["no_such_material"] })
+
+export const materialInputs: Record<string, Trial> = {
+  saveMaterialAction: { input: { eventId, meetingId, number: 1, title: "工作报告", audience: ["MEETING"] } },
+  removeMaterialAction: onPaper(paper),
+  materialStateAction: onPaper({ ...version, state: "final" }),
+  newMaterialVersionAction: onPaper({ ...version, note: "更正数字" }),
+  withdrawMaterialVersionAction: onPaper(version),
+  attachMaterialFileAction: onPaper({ ...version, file: new File(["%PDF-"], "报告.pdf") }),
+  removeMaterialFileAction: onPaper(version),
+  materialReadingAction: onPaper({ ...paper, readable: false }),
+  endAllReadingAction: { input: { eventId } },
+  supplyMaterialAction: onPaper({ ...version, ids: [personId] }),
+  releaseMaterialAction: onPaper({ ...version, ids: [personId] }),
+  signMissingAction: onPaper({ ...paper, numbers: [1], reason: "明早送回" }),
+}
