@@ -49,7 +49,7 @@ export const materialTables = {
     {
       unique: [["eventId", "number"]],
       internal: "revision",
-      nextTime: () => ({ state: "draft", version: 1, readable: false }),
+      nextTime: () => ({ state: "draft" as const, version: 1, readable: false }),
     },
   ),
   MaterialPerson: planTable(

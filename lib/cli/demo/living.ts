@@ -13,6 +13,7 @@ import { directory } from "./parts/directory"
 import { lastSession } from "./parts/last-session"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
+import { sessionPapers } from "./parts/session-papers"
 import { thisWeek } from "./parts/this-week"
 import { veterans } from "./parts/veterans"
 
@@ -23,6 +24,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   lastSession,
   committeeMeetings,
   comingSession,
+  sessionPapers,
   thisWeek,
   officeDuty,
   veterans,

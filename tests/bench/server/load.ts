@@ -6,9 +6,14 @@ export type Load = { readonly perSecond: number; readonly p50: number; readonly 
 
 export const READERS = 50
 
-/** `requests` pages by 50 readers at once over kept connections, from another process. */
-export async function load(origin: string, paths: readonly string[], requests: number): Promise<Load> {
-  const run = runScript("tests/bench/run-load.ts", [origin, String(requests), String(READERS), ...paths])
+/** `requests` pages by `readers` at once over kept connections, from another process. */
+export async function load(
+  origin: string,
+  paths: readonly string[],
+  requests: number,
+  readers = READERS,
+): Promise<Load> {
+  const run = runScript("tests/bench/run-load.ts", [origin, String(requests), String(readers), ...paths])
   const [, json = "{}"] = await said(run, /^load (.*)$/m)
   await run.ended
   return JSON.parse(json) as Load

@@ -15,7 +15,8 @@ const changed =
   ({ materials }: ReturnType<typeof cleanMaterials>): void => {
     materials.splice(0, 1, ...materials.map((paper) => ({ ...paper, ...change(paper) })))
   }
-const inVersion = (change: object) => changed(({ versions }) => ({ versions: versions.map((own) => ({ ...own, ...change })) }))
+const inVersion = (change: object) =>
+  changed(({ versions }) => ({ versions: versions.map((own) => ({ ...own, ...change })) }))
 const AT = "2027-01-01T00:00:00Z"
 
 export const MATERIAL_FAULTS = {
@@ -26,6 +27,8 @@ export const MATERIAL_FAULTS = {
   material_outdated: changed(() => ({ version: 2 })),
   copies_not_returned: changed(({ readerIds }) => ({
     form: "numbered",
-    copies: readerIds.map((holderId, at) => numberedCopy(at + 1, { holderId, outAt: AT, backAt: at === 0 ? AT : null })),
+    copies: readerIds.map((holderId, at) =>
+      numberedCopy(at + 1, { holderId, outAt: AT, backAt: at === 0 ? AT : null }),
+    ),
   })),
 }

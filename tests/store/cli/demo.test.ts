@@ -21,6 +21,8 @@ import type { Role, UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { changesOf } from "@/lib/late-change/queries/desk"
 import { lettersFor } from "@/lib/letters/queries"
+import { materialsOf } from "@/lib/materials/queries/materials"
+import { isMissing, isReadable } from "@/lib/materials/rules/standing"
 import { noticeBoard } from "@/lib/notices/queries/notices"
 import { clock, followClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -85,6 +87,13 @@ test("the office's pages have something to show", async () => {
   for (const [page, rows] of Object.entries(pages)) expect.soft(rows?.length, page).toBeGreaterThan(0)
   const bodies = (await bodyLines(actor, now))?.filter(({ members, meetings }) => members > 0 && meetings > 0)
   expect(bodies?.map(({ kind }) => kind).sort()).toEqual(["chairpersons", "congress", "staff", "standing"])
+})
+
+test("twelve papers are handed out: one can be read, and one numbered copy is not returned", async () => {
+  const papers = await materialsOf(must("session", (await eventsOf(as("ORGANISER"), false))[0]).id)
+  expect(papers.map(({ state }) => state)).toEqual(Array(12).fill("handedOut"))
+  expect(papers.filter((paper) => isReadable(paper, clock.now()))).toHaveLength(1)
+  expect(papers.flatMap(({ copies }) => copies.filter(isMissing))).toHaveLength(1)
 })
 
 test("last year's session has all its records, and the coming one is in preparation", async () => {

@@ -7,7 +7,8 @@ import { attachFile } from "@/lib/materials/store/versions"
 import { plainPdf } from "@/tests/support/plain-pdf"
 import { accepted } from "../publishing/flow"
 
-export const pdfFile = (pages: readonly string[], name = "报告.pdf"): File => new File([new Uint8Array(plainPdf(pages))], name)
+export const pdfFile = (pages: readonly string[], name = "报告.pdf"): File =>
+  new File([new Uint8Array(plainPdf(pages))], name)
 
 /** A numbered paper of two pages that is handed out and open for reading. Returns its id. */
 export async function readablePaper(
@@ -15,7 +16,13 @@ export async function readablePaper(
   given: Partial<z.input<typeof saveMaterialAsk>> & { eventId: string },
   now: Date,
 ): Promise<string> {
-  const fields = saveMaterialAsk.parse({ number: 1, title: "工作报告", audience: ["DEPUTY"], form: "numbered", ...given })
+  const fields = saveMaterialAsk.parse({
+    number: 1,
+    title: "工作报告",
+    audience: ["DEPUTY"],
+    form: "numbered",
+    ...given,
+  })
   const { materialId } = accepted(await saveMaterial(actor, fields))
   const ask = { eventId: given.eventId, materialId, version: 1 }
   const page = "各位代表：现在，我代表县人民政府向大会报告工作，请予审议。\n".repeat(24)

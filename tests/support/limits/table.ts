@@ -19,6 +19,7 @@ import { MOST_NOTES, MOST_PLANS } from "@/lib/incidents/store/plans"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/letters/store/letters"
 import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
+import { MATERIAL_LIMITS as PAPERS } from "@/lib/materials/schema"
 import * as programme from "@/lib/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/meetings/store/import"
 import { NAME_LIMIT } from "@/lib/people/schema"
@@ -26,6 +27,7 @@ import { LONGEST as LONGEST_ASIDE, WAITING } from "@/lib/platform/aside"
 import { LARGEST as LARGEST_BODY, STRANGERS } from "@/lib/platform/body-guard"
 import { LARGEST as LARGEST_MAIL } from "@/lib/platform/channels/mailbox"
 import { PER_MINUTE } from "@/lib/platform/delegate-form"
+import { PDF_WORK } from "@/lib/platform/pdf/engine"
 import { LARGEST_FORM } from "@/lib/platform/request-body"
 import * as sheets from "@/lib/platform/xlsx/limits"
 import { MAX_CELLS as MAX_POSTED_CELLS, POSTED_LIMITS } from "@/lib/platform/xlsx/posted-table"
@@ -84,6 +86,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "A list of people", size: `${NAME_LIMIT} characters in a name` },
     { input: "A schedule that is imported into an event", rows: n`${MOST_IMPORTED} meetings` },
     { input: "Files that start a session", rows: n`${MOST_DROPPED} files at once, each within the limits of its kind` },
+    {
+      input: "The PDF of a meeting's paper",
+      size: `${PAPERS.fileMb} MB, and ${PAPERS.eventMb} MB for all of an event; ${PDF_WORK.seconds} s and ${PDF_WORK.memoryMb} MB to read it or to draw a page`,
+      rows: n`${PAPERS.pages} pages; ${PAPERS.papers} papers in an event, each with ${PAPERS.versions} versions and ${PAPERS.copies} copies`,
+    },
     { input: "A unit's receipt", rows: n`${MOST_RECEIPT_LINES} people` },
     { input: "A pasted notice of holidays", size: n`${LONGEST_NOTICE} characters` },
     { input: "A template of tasks", rows: n`${MOST_ITEMS} tasks` },
