@@ -6,6 +6,11 @@ export type Sex = (typeof SEXES)[number]
 export const MOST_BEDS = 12
 export const MOST_NIGHTS = 120
 export const MOST_ROOMS = 5000
+export const MOST_GUESTS = 10_000
+/** Characters in the name of a hotel. */
+export const NAME_LIMIT = 50
+/** Characters in the number of a room or a floor. */
+export const LABEL_LIMIT = 20
 
 /** ISO days. A night is named by the day on which it begins, so the last one is that before `leavesOn`. */
 export type Nights = { readonly arrivesOn: string; readonly leavesOn: string }

@@ -21,6 +21,7 @@ const BENCHES = [
   { name: "halls", processes: 2, times: 5 },
   { name: "constraints", processes: 3, times: 5 },
   { name: "tables", processes: 1, times: 2 },
+  { name: "lodging", processes: 1, times: 1 },
   { name: "documents", processes: 3, times: 4 },
   { name: "messengers", processes: 1, times: 1 },
   { name: "limits", processes: 1, times: 1 },

@@ -55,6 +55,7 @@ const TO_TEST = [
   "fast-check",
   "intl-messageformat",
   "knip",
+  "highs",
   "node-ical",
   "oidc-provider",
   "oxc-parser",

@@ -52,3 +52,7 @@ export function hotelNights(beds: Beds): HotelNight[] {
   const inOrder = [...nights.values()].sort((a, b) => a.night.localeCompare(b.night))
   return beds.hotels.flatMap(({ id }) => inOrder.filter(({ hotelId }) => hotelId === id))
 }
+
+/** The most of these who sleep on one night. */
+export const mostAtOnce = (stays: readonly Nights[]): number =>
+  Math.max(0, ...stays.map(({ arrivesOn }) => stays.filter((other) => sleepsOn(other, arrivesOn)).length))
