@@ -48,6 +48,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/print`]: "printing",
   [`${EVENT}/handbook`]: "handbook",
   [`${EVENT}/coverage`]: "coverage",
+  [`${EVENT}/lodging/**`]: "lodging",
   [`${EVENT}/tasks/**`]: "tasks",
   [`${EVENT}/readiness/**`]: "tasks",
   [`${EVENT}/buses/**`]: "buses",

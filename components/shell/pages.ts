@@ -50,6 +50,7 @@ export const EVENT_PAGES = {
   tasks: { entry: "tasks", path: "/tasks", office: true },
   coverage: { entry: "logistics", path: "/coverage", office: true },
   buses: { entry: "logistics", path: "/buses", office: true },
+  lodging: { entry: "logistics", path: "/lodging", office: true },
   meals: { entry: "logistics", path: "/meals", office: true },
   materials: { entry: "logistics", path: "/materials", office: true },
   command: { entry: "onSite", path: "/command", office: true },

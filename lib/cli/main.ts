@@ -123,6 +123,11 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./rostrum")).run(argv),
   },
   {
+    name: "lodge",
+    summary: ["按客房表和住宿人员表分配房间", "allocate hotel rooms from a table of rooms and one of guests"],
+    run: async (argv) => (await import("./lodge")).run(argv),
+  },
+  {
     name: "quorum",
     summary: ["计算法定人数", "whether enough members are present"],
     run: async (argv) => (await import("./quorum")).run(argv),

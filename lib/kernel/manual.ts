@@ -22,6 +22,7 @@ export const MANUAL_PAGES = [
   "printing",
   "handbook",
   "coverage",
+  "lodging",
   "tasks",
   "buses",
   "meals",

@@ -11,6 +11,7 @@ import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
 import { directory } from "./parts/directory"
 import { lastSession } from "./parts/last-session"
+import { lodging } from "./parts/lodging"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { sessionPapers } from "./parts/session-papers"
@@ -24,6 +25,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   lastSession,
   committeeMeetings,
   comingSession,
+  lodging,
   sessionPapers,
   thisWeek,
   officeDuty,

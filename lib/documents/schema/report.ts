@@ -51,6 +51,12 @@ export type ReportBlock =
       readonly event: string
       readonly badges: readonly Readonly<Record<"title" | "name" | "line" | "qr" | "code", string>>[]
     }
+  /** Cards to cut apart and stick on the envelopes of room keys. */
+  | {
+      readonly kind: "keys"
+      readonly event: string
+      readonly keys: readonly Readonly<Record<"name" | "group" | "hotel" | "room" | "line", string>>[]
+    }
   | ReportTable
   | ReportMap
 

@@ -52,6 +52,20 @@
   ))
 })
 
+#let key-card(event, card) = box(width: 86mm, height: 46mm, inset: 4mm, clip: true, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
+  place(top + left, text(size: 8pt, fill: soft, event))
+  place(bottom + left, text(size: 8pt, card.line))
+  align(horizon, pad(bottom: 3mm, grid(
+    columns: (1fr, 34mm),
+    column-gutter: 3mm,
+    row-gutter: 3mm,
+    text(size: if card.name.clusters().len() > 5 { 12pt } else { 20pt }, weight: "bold", person(card.name)),
+    align(right, text(size: if card.room.len() > 6 { 12pt } else { 24pt }, weight: "bold", card.room)),
+    text(size: 9pt, card.group),
+    align(right, text(size: 9pt, card.hotel)),
+  )))
+})
+
 #let on-one-page(body) = layout(room => block(breakable: measure(body, width: room.width).height > 0.6 * room.height, body))
 
 // Directions in brackets at the start of a line are not read out.
@@ -149,6 +163,7 @@
     if part.kind == "ballot" { ballot(part, data.blocks) }
     if part.kind == "sealed" { sealed(part) }
     if part.kind == "badges" { grid(columns: 2, ..part.badges.map(card => badge(part.event, card))) }
+    if part.kind == "keys" { grid(columns: 2, ..part.keys.map(card => key-card(part.event, card))) }
     if part.kind == "script" { spoken(part) }
     if part.kind == "certificate" { certificate(part) }
     if part.kind == "sign" { sign(part) }

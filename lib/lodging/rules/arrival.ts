@@ -1,16 +1,16 @@
 import { hourOf } from "@/lib/kernel/when/clock"
-import { dayAfter, daysOf } from "@/lib/kernel/when/days"
+import { type DayAsk, dayAfter, daysOf } from "@/lib/kernel/when/days"
 import { timesIn } from "@/lib/kernel/when/find"
 import { readWritten, type Written } from "@/lib/kernel/when/written"
 
 /** Hotels count whoever arrives before this hour as a guest of the night before. */
-const NIGHT_ENDS = 6
+export const NIGHT_ENDS = 6
 
 /** The day of an arrival, and the first night that it needs. */
 export type Arrival = { readonly day: string; readonly firstNight: string }
 
 /** A time of exactly 00:00 or 00:00:00 is how programs write a day without a time. */
-function isInTheNight({ spans, half }: Written): boolean {
+export function isInTheNight({ spans, half }: Written): boolean {
   const clock = spans[0]?.from
   if (!clock) return half === "night"
   const part = clock.half ?? half
@@ -22,8 +22,8 @@ function isInTheNight({ spans, half }: Written): boolean {
  * The one day of a cell. A day without a year is that nearest to `near`, and one without a month the first from ten days before
  * it. Null when the cell names no day, or several.
  */
-export function arrivalOf(written: Written, near: string): Arrival | null {
-  const read = daysOf(written.days, { near, last: null, first: null })
+export function arrivalOf(written: Written, near: string, first: DayAsk["first"] = null): Arrival | null {
+  const read = daysOf(written.days, { near, last: null, first })
   const part = written.days.length === 1 ? written.days[0]?.part : undefined
   const around = Array.from({ length: 31 }, (_, days) => dayAfter(near, days - 10))
   const days =

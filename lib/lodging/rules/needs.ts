@@ -13,7 +13,7 @@ type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">
 type Wanted = Nights & Pick<Need, "source">
 
 const earlier = (a: string, b: string): string => (a < b ? a : b)
-const later = (a: string, b: string): string => (a > b ? a : b)
+export const later = (a: string, b: string): string => (a > b ? a : b)
 
 /** A title has to be the whole of a duty or of one of several posts, so that 团长 is not found in 副团长. */
 export function hasSingleByRule(person: Participant, { upToRank, titles }: SingleRule): boolean {
@@ -37,7 +37,8 @@ function nightsOfReceipt({ nights, arrival }: Wishes["receipts"][number], { star
 
 /** The nights from the eve of the first of these days to the morning after the last. The event's own ends cut nothing off. */
 function around(wanted: Wanted, days: readonly string[], { startsOn, endsOn }: Days): Wanted | null {
-  const [first, last] = [days[0], days.at(-1)]
+  const first = days[0]
+  const last = days.at(-1)
   if (!first || !last) return null
   const arrivesOn = first === startsOn ? wanted.arrivesOn : later(wanted.arrivesOn, dayAfter(first, -1))
   const leavesOn = last === endsOn ? wanted.leavesOn : earlier(wanted.leavesOn, dayAfter(last, 1))
@@ -95,3 +96,15 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
   }
   return needs
 }
+
+/** From the eve of the event to its last day. */
+export const usualNights = ({ startsOn, endsOn }: Omit<Days, "zone">): Nights => ({
+  arrivesOn: dayAfter(startsOn, -1),
+  leavesOn: endsOn,
+})
+
+export const DAYS_AROUND = 30
+
+/** Nights further from the event are a slip of the pen, such as last year's date. */
+export const isNearEvent = ({ arrivesOn, leavesOn }: Nights, { startsOn, endsOn }: Omit<Days, "zone">): boolean =>
+  arrivesOn >= dayAfter(startsOn, -DAYS_AROUND) && leavesOn <= dayAfter(endsOn, DAYS_AROUND)

@@ -11,6 +11,7 @@ import { BUS_AND_MEAL_FAULTS, busAndMealFacts, cleanBusesAndMeals } from "./bus-
 import { cleanEvent } from "./clean-event"
 import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
+import { cleanLodging, LODGING_FAULTS } from "./lodging-faults"
 import { cleanMaterials, MATERIAL_FAULTS } from "./material-faults"
 import { cleanNotices, NOTICE_FAULTS } from "./notice-faults"
 import { cleanSchedule, SCHEDULE_FAULTS } from "./schedule-faults"
@@ -44,6 +45,7 @@ const GROUNDS = [
   EVENT,
   ground("buses and meals", cleanBusesAndMeals, BUS_AND_MEAL_FAULTS, busAndMealFacts),
   ground("day", cleanDay, DAY_FAULTS, (day) => day),
+  ground("lodging", cleanLodging, LODGING_FAULTS, (event) => event),
   ground(
     "deaths",
     () => ({ dead: [] as { id: string; name: string }[] }),

@@ -21,6 +21,7 @@ import type { Role, UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { changesOf } from "@/lib/late-change/queries/desk"
 import { lettersFor } from "@/lib/letters/queries"
+import { lodgingFor } from "@/lib/lodging/queries/desk"
 import { materialsOf } from "@/lib/materials/queries/materials"
 import { isMissing, isReadable } from "@/lib/materials/rules/standing"
 import { noticeBoard } from "@/lib/notices/queries/notices"
@@ -124,6 +125,12 @@ test("last year's session has all its records, and the coming one is in preparat
   expect.soft(await db().task.count({ where: { eventId, status: { not: "DONE" } } })).toBe(0)
   // The same people, and not a second copy of each.
   expect(await db().person.count({ where: { name: "苏波" } })).toBe(1)
+})
+
+test("the coming session has 150 people lodged, and nobody without a bed", async () => {
+  const [coming] = await eventsOf(as("ORGANISER"), false)
+  const { lodging } = must("lodging", (await lodgingFor(as("ORGANISER"), coming.id, clock.now())) ?? undefined)
+  expect([lodging.needs.length, lodging.stays.length]).toEqual([150, 150])
 })
 
 test("nothing waits to be sent, and loading again changes nothing", async () => {

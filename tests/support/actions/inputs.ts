@@ -4,6 +4,7 @@ import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
 import { directoryInputs } from "./inputs-directory"
+import { lodgingInputs } from "./inputs-lodging"
 import { materialInputs } from "./inputs-materials"
 import { meetingInputs } from "./inputs-meetings"
 import { noticeInputs } from "./inputs-notices"
@@ -38,6 +39,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...accountInputs,
   ...peopleInputs,
   ...directoryInputs,
+  ...lodgingInputs,
   ...veteranInputs,
   ...meetingInputs,
   ...materialInputs,

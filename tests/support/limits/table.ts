@@ -18,8 +18,9 @@ import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib
 import { MOST_NOTES, MOST_PLANS } from "@/lib/incidents/store/plans"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/letters/store/letters"
-import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
+import * as lodging from "@/lib/lodging/schema"
 import { MATERIAL_LIMITS as PAPERS } from "@/lib/materials/schema"
+import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
 import * as programme from "@/lib/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/meetings/store/import"
 import { NAME_LIMIT } from "@/lib/people/schema"
@@ -72,6 +73,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: n`${size(sheets.MAX_FILE_BYTES)}, ${size(sheets.MAX_UNPACKED_BYTES)} unpacked; ${sheets.MAX_CELL_CHARACTERS} characters in a cell`,
       rows: n`${sheets.MAX_ROWS} rows and ${sheets.MAX_COLUMNS} columns in a sheet, ${sheets.MAX_CELLS} cells in all`,
       nesting: `${sheets.MAX_SHEETS} sheets`,
+    },
+    {
+      input: "Hotel rooms and their guests",
+      size: "as any table",
+      rows: n`${lodging.MOST_ROOMS} rooms of up to ${lodging.MOST_BEDS} beds, ${lodging.MOST_GUESTS} guests for up to ${lodging.MOST_NIGHTS} nights`,
     },
     {
       input: "Pasted text, an old workbook (.xls, .et), a web page",

@@ -99,6 +99,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /p/[link]/tasks": { stranger: 404, params: { link } },
   "GET /p/[link]/tasks.ics": { stranger: 404, params: { link }, unrecorded: "the person's own calendar" },
   "GET /api/events/[eventId]/documents/duty": { stranger: 401, params: { eventId } },
+  "GET /api/events/[eventId]/documents/lodging": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/buses": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/meals": { stranger: 401, params: { eventId } },
   "GET /p/[link]/bus": { stranger: 404, params: { link } },

@@ -1,0 +1,126 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { useMemo, useState } from "react"
+import { useRefusalWords } from "@/components/ui/refusal-words"
+import { useAction } from "@/components/ui/use-action"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { hindranceOf } from "@/lib/lodging/rules/fit"
+import { lodgingWords, roomNamer } from "@/lib/lodging/rules/words"
+import type { Hotel, HotelRoom, Sex } from "@/lib/lodging/schema"
+import type { Guest, GuestRoom, Hindrance } from "@/lib/lodging/schema/allocation"
+import { moveGuestsAction, restoreStaysAction } from "../actions"
+import { useWaysBack } from "./ways-back"
+
+export type PlanRoom = HotelRoom & GuestRoom
+/** `asks`: what a room has to give them. `current`: what they have. */
+export type PlanGuest = {
+  readonly id: string
+  readonly name: string
+  readonly groupName: string
+  readonly short: string
+  readonly sex: Sex | null
+  readonly asks: Guest
+  readonly current: Guest | null
+  readonly pinned: boolean
+  readonly mark: "unsuited" | "spare" | null
+}
+export type PlanProps = {
+  readonly eventId: string
+  readonly hotels: readonly Hotel[]
+  readonly rooms: readonly PlanRoom[]
+  readonly guests: readonly PlanGuest[]
+  readonly mayEdit: boolean
+}
+
+/** Judges moves at once by the rules that the server applies again, and says what became of each. */
+export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) {
+  const t = useTranslations("lodging")
+  const words = lodgingWords(t, useLocale())
+  const refusalWords = useRefusalWords()
+  const [stack, setStack] = useWaysBack()
+  const [status, setStatus] = useState({ text: "", refused: false })
+  const inRoom = useMemo(() => groupedBy(guests, ({ current }) => current?.roomId), [guests])
+  const nameOf = useMemo(() => roomNamer({ hotels, rooms }), [hotels, rooms])
+  const moving = useAction(moveGuestsAction, { quiet: true })
+  const restoring = useAction(restoreStaysAction, { quiet: true })
+  const busy = moving.busy || restoring.busy
+
+  const whyNot = (guest: PlanGuest, room: PlanRoom, leaving?: PlanGuest): Hindrance | null =>
+    hindranceOf(
+      guest.asks,
+      room,
+      (inRoom.get(room.id) ?? []).flatMap((other) => (other === leaving ? [] : (other.current ?? []))),
+    )
+  const whyNoExchange = (guest: PlanGuest, other: PlanGuest, room: PlanRoom): Hindrance | null => {
+    const own = rooms.find(({ id }) => id === guest.current?.roomId)
+    return whyNot(guest, room, other) ?? (own ? whyNot(other, own, guest) : null)
+  }
+  const refusedText = (guest: PlanGuest, room: PlanRoom, why: Hindrance): string =>
+    t("plan.refused", { name: guest.name, room: nameOf(room.id), why: words.hindrance(why) })
+
+  async function send(
+    moves: readonly (readonly [PlanGuest, string | null, boolean?])[],
+    text: string,
+  ): Promise<boolean> {
+    if (busy) return false
+    const outcome = await moving.run({
+      eventId,
+      moves: moves.map(([guest, roomId, pinned]) => ({
+        participationId: guest.id,
+        was: guest.current?.roomId ?? null,
+        roomId,
+        pinned,
+      })),
+    })
+    if (!outcome) return false
+    setStatus(outcome.ok ? { text, refused: false } : { text: refusalWords(outcome.refusal), refused: true })
+    if (outcome.ok && outcome.value.length > 0) setStack((earlier) => [...earlier, outcome.value])
+    return outcome.ok
+  }
+
+  return {
+    eventId,
+    mayEdit,
+    inRoom,
+    nameOf,
+    words,
+    status,
+    busy,
+    whyNot,
+    whyNoExchange,
+    refusedText,
+    /** Into the room; or, where there is no place, in exchange for `other`. */
+    async place(guest: PlanGuest, room: PlanRoom, other?: PlanGuest): Promise<boolean> {
+      const why = whyNot(guest, room)
+      if (!why) return send([[guest, room.id]], t("plan.placed", { name: guest.name, room: nameOf(room.id) }))
+      if (other && other !== guest && !whyNoExchange(guest, other, room)) {
+        const text = t(guest.current ? "plan.exchanged" : "plan.replaced", { name: guest.name, other: other.name })
+        return send(
+          [
+            [guest, room.id],
+            [other, guest.current?.roomId ?? null],
+          ],
+          text,
+        )
+      }
+      setStatus({ text: refusedText(guest, room, why), refused: true })
+      return false
+    },
+    takeOut: (guest: PlanGuest) => send([[guest, null]], t("plan.takenOut", { name: guest.name })),
+    pin: (guest: PlanGuest, pinned: boolean) =>
+      send(
+        [[guest, guest.current?.roomId ?? null, pinned]],
+        t(pinned ? "plan.pinnedNow" : "plan.unpinnedNow", { name: guest.name }),
+      ),
+    mayUndo: stack.length > 0,
+    async undo(): Promise<void> {
+      const back = stack.at(-1)
+      const outcome = back && !busy && (await restoring.run({ eventId, back }))
+      if (!outcome) return
+      setStack((earlier) => earlier.slice(0, -1))
+      setStatus({ text: outcome.ok ? t("plan.undone") : refusalWords(outcome.refusal), refused: !outcome.ok })
+    },
+  }
+}
+export type Plan = ReturnType<typeof usePlan>

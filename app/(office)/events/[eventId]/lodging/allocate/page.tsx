@@ -1,0 +1,141 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { LinkButton } from "@/components/ui/button"
+import { Pager } from "@/components/ui/pager"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import { allocationProposal } from "@/lib/lodging/queries/desk"
+import { groupNamer } from "@/lib/lodging/queries/group-name"
+import { explainer, floorsOfGroups } from "@/lib/lodging/rules/explain"
+import { lodgingWords, roomNamer } from "@/lib/lodging/rules/words"
+import { runAside } from "@/lib/platform/aside"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
+import { pageOf } from "../_components/paging"
+import { AdoptButton } from "./adopt-button"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("lodging"))("allocate") }
+}
+
+const propose = runAside("lib/lodging/queries/desk", { allocationProposal })
+
+export default async function AllocatePage(props: LodgingPageProps) {
+  const desk = await deskOf(props)
+  if (!desk.mayEdit) notFound()
+  const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
+  const { event, lodging, situation } = desk
+  const scope = asked.scope === "all" ? "all" : "rest"
+  const { changes, guests, shortages, seen } = await propose(event, scope, clock.now())
+  const words = lodgingWords(t, locale)
+  const roomOf = roomNamer(lodging)
+  const groupOf = groupNamer(locale)
+  const nameOf = (id: string): string => situation.lodgers.get(id)?.person.name ?? ""
+  const groupNameOf = (id: string): string => {
+    const person = situation.lodgers.get(id)?.person
+    return person ? groupOf(person) : ""
+  }
+  const oldRoomOf = (id: string) => situation.lodgers.get(id)?.stay?.roomId
+  const explain = explainer(guests, situation.rooms, nameOf)
+  const after = new Map(guests.map((guest) => [guest.id, guest]))
+  const floors = floorsOfGroups(guests, situation.rooms)
+  const hotelOf = new Map(lodging.hotels.map(({ id, name }) => [id, name]))
+  const counts = {
+    people: guests.length,
+    rooms: new Set(guests.map(({ roomId }) => roomId)).size,
+    left: shortages.size,
+    moved: guests.filter(({ id, roomId }) => (oldRoomOf(id) ?? roomId) !== roomId).length,
+  }
+  const { shown, ...paging } = pageOf([...changes.keys()], asked.page)
+  const address = `/events/${event.id}/lodging/allocate`
+  const other = scope === "all" ? "rest" : "all"
+  return (
+    <LodgingFrame
+      desk={desk}
+      tab="plan"
+      actions={
+        lodging.stays.length > 0 && (
+          <LinkButton href={`${address}?scope=${other}`}>{t(`proposal.scope.${other}`)}</LinkButton>
+        )
+      }
+    >
+      <Callout
+        tone={shortages.size > 0 ? "amber" : "pine"}
+        title={t("proposal.summary", counts)}
+        action={changes.size > 0 && <AdoptButton eventId={event.id} scope={scope} seen={seen} />}
+      >
+        {t(changes.size > 0 ? `proposal.lead.${scope}` : "proposal.unchanged")} {t("proposal.rules")}
+      </Callout>
+      {shortages.size > 0 ? (
+        <Panel title={t("proposal.left")} aside={t("proposal.leftLead")}>
+          <PlainTable
+            label={t("proposal.left")}
+            columns={[t("proposal.why"), t("fields.name")]}
+            rows={[...groupedBy(shortages, ([, why]) => words.shortage(why))].map(([why, people]) => ({
+              key: why,
+              cells: [
+                why,
+                listed(
+                  people.map(([id]) => nameOf(id)),
+                  locale,
+                ),
+              ],
+            }))}
+          />
+        </Panel>
+      ) : null}
+      <Panel title={t("proposal.floors")}>
+        <PlainTable
+          label={t("proposal.floors")}
+          columns={[t("fields.group"), t("bill.people"), t("fields.floor")]}
+          empty={t("empty.needs")}
+          rows={[...groupedBy(guests, ({ group }) => group)].map(([group, members]) => ({
+            key: group,
+            cells: [
+              groupNameOf(members[0]?.id ?? ""),
+              members.length,
+              listed(
+                (floors.get(group) ?? []).map(({ hotelId, floor }) =>
+                  t("floorOf", { hotel: hotelOf.get(hotelId) ?? "", floor }),
+                ),
+                locale,
+              ),
+            ],
+          }))}
+        />
+      </Panel>
+      {changes.size > 0 ? (
+        <Panel
+          title={t("proposal.changes")}
+          aside={changes.size}
+          actions={<Pager {...paging} address={`${address}?scope=${scope}`} />}
+        >
+          <PlainTable
+            label={t("proposal.changes")}
+            columns={[t("fields.name"), t("fields.group"), t("fields.room"), t("need.nights"), t("proposal.why")]}
+            rows={shown.map((id) => {
+              const guest = after.get(id)
+              const rooms = new Set([roomOf(oldRoomOf(id)), guest ? roomOf(guest.roomId) : t("proposal.released")])
+              const why = guest
+                ? words.reasons(explain(guest))
+                : t(shortages.has(id) ? "proposal.left" : "proposal.noNeed")
+              return {
+                key: id,
+                cells: [
+                  nameOf(id),
+                  groupNameOf(id),
+                  [...rooms].filter(Boolean).join(" → "),
+                  guest && words.nights(guest),
+                  why,
+                ],
+              }
+            })}
+          />
+        </Panel>
+      ) : null}
+    </LodgingFrame>
+  )
+}

@@ -1,0 +1,82 @@
+import { getTranslations } from "next-intl/server"
+import { LinkButton } from "@/components/ui/button"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { groupNamer } from "@/lib/lodging/queries/group-name"
+import { requireActor } from "@/lib/platform/auth"
+import { currentLocale } from "@/lib/platform/i18n"
+import { PageFindings } from "../page-findings"
+import { FloorPlan } from "./_components/floor-plan"
+import { deskOf, LodgingFrame, type LodgingPageProps } from "./_components/frame"
+import type { PlanGuest } from "./_components/use-plan"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("lodging"))("title") }
+}
+
+export default async function LodgingPage(props: LodgingPageProps) {
+  const desk = await deskOf(props)
+  const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
+  const { event, lodging, situation, mayEdit } = desk
+  const base = `/events/${event.id}/lodging`
+  const groupOf = groupNamer(locale)
+  const guests = [...situation.lodgers.values()].flatMap(
+    ({ person, wanted, current, stay, lack, spare }): PlanGuest[] => {
+      const asks = wanted ?? current
+      const mark = lack && stay ? "unsuited" : spare > 0 ? "spare" : null
+      const names = { name: person.name, groupName: groupOf(person), short: person.groupShortName }
+      return asks
+        ? [{ id: person.id, ...names, sex: person.sex, asks, current, pinned: stay?.pinned ?? false, mark }]
+        : []
+    },
+  )
+  const missing = lodging.rooms.length === 0 ? "hotels" : guests.length === 0 ? "needs" : null
+  const importing = <LinkButton href={`${base}/import?what=guests`}>{t("import.guests")}</LinkButton>
+  return (
+    <LodgingFrame
+      desk={desk}
+      tab="plan"
+      actions={
+        mayEdit && !missing ? (
+          <>
+            {importing}
+            <LinkButton tone="primary" href={`${base}/allocate`}>
+              {t("allocate")}
+            </LinkButton>
+          </>
+        ) : null
+      }
+    >
+      {missing ? (
+        <Panel>
+          <EmptyState
+            title={t(`empty.${missing}`)}
+            action={
+              mayEdit && (
+                <>
+                  <LinkButton tone="primary" href={`${base}/${missing}`}>
+                    {t(`empty.go.${missing}`)}
+                  </LinkButton>
+                  {importing}
+                </>
+              )
+            }
+          >
+            {t("empty.steps")}
+          </EmptyState>
+        </Panel>
+      ) : null}
+      {lodging.rooms.length > 0 ? (
+        <FloorPlan
+          key={String(asked.room)}
+          eventId={event.id}
+          hotels={lodging.hotels}
+          rooms={situation.rooms}
+          guests={guests}
+          mayEdit={mayEdit}
+          shownRoom={typeof asked.room === "string" ? asked.room : ""}
+        />
+      ) : null}
+      <PageFindings actor={await requireActor()} eventId={event.id} page="here" mendedAt={["lodging"]} />
+    </LodgingFrame>
+  )
+}

@@ -1,0 +1,57 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept } from "@/lib/kernel/outcome"
+import { usualNights } from "@/lib/lodging/rules/needs"
+import { proposeAllocation } from "@/lib/lodging/rules/propose"
+import { saveHotel, writeRooms } from "@/lib/lodging/store/hotels"
+import { saveGroupNeed, saveSingleRule, writeNeeds } from "@/lib/lodging/store/needs"
+import { inLodging, openLodging } from "@/lib/lodging/store/open"
+import { writeStays } from "@/lib/lodging/store/write"
+import { must } from "../must"
+import type { DemoOffice } from "../office"
+
+const HOTEL = { name: "云溪宾馆", address: "迎宾路18号", phone: "0555-5550100" }
+const LODGED = 150
+
+/** Five floors of 22 rooms. The first two of each have one bed, and the next is step-free. */
+const ROOMS = [2, 3, 4, 5, 6].flatMap((floor) =>
+  Array.from({ length: 22 }, (_, at) => ({
+    hotel: HOTEL.name,
+    floor: String(floor),
+    number: String(floor * 100 + at + 1),
+    beds: at < 2 ? 1 : 2,
+    stepFree: at === 2,
+    priceFen: at < 2 ? 20_000 : 22_000,
+  })),
+)
+
+/** The delegations from outside the county town sleep in one hotel, with some observers who come from afar. */
+export async function lodging({ organiser, now, session: { eventId } }: DemoOffice): Promise<void> {
+  must("hotel", await saveHotel(organiser, { eventId, hotelId: null, ...HOTEL }, now))
+  must("singles", await saveSingleRule(organiser, { eventId, upToRank: 0, titles: ["团长"] }, now))
+  const asked = await inLodging(organiser, eventId, now, async (open) => {
+    const groups: string[] = []
+    let people = 0
+    const deputies = open.lodging.participants.filter(({ category }) => category === "DEPUTY")
+    for (const [id, members] of [...groupedBy(deputies, ({ groupId }) => groupId)].slice(1)) {
+      if (id === null || people + members.length > LODGED) continue
+      groups.push(id)
+      people += members.length
+    }
+    must("rooms", await writeRooms(open, ROOMS))
+    return accept({ eventId, groups, ...usualNights(open.event) })
+  })
+  must("delegations", await saveGroupNeed(organiser, must("rooms", asked), now))
+  const allocated = await inLodging(organiser, eventId, now, async (open) => {
+    const { participants, needs } = open.lodging
+    const observers = participants.filter(({ category, sex }) => category === "OBSERVER" && sex !== null)
+    const nights = { ...usualNights(open.event), arrivesOn: open.event.startsOn, single: null, stepFree: false }
+    const further = observers.slice(0, LODGED - needs.length)
+    await writeNeeds(
+      open,
+      further.map(({ id }) => ({ participationId: id, ...nights })),
+    )
+    const all = await openLodging(open)
+    return writeStays(all, proposeAllocation(all.situation, "rest").changes)
+  })
+  must("allocation", allocated)
+}

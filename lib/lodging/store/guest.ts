@@ -1,0 +1,53 @@
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { roomKey } from "../rules/import/rooms"
+import { floorOf, roomNumberOf } from "../rules/labels"
+import type { Nights } from "../schema"
+import { writeLodging } from "./import"
+import { checkNights } from "./needs"
+import { type LodgingWriting, openLodging } from "./open"
+import { writeStays } from "./write"
+
+export type GuestAsk = Nights & {
+  readonly participationId: string
+  /** The name of the hotel and the number of the room. Both are added if the event lacks them. */
+  readonly hotel: string
+  readonly room: string
+  readonly beds: number
+  readonly priceFen: number
+  readonly single: boolean
+}
+
+/** Lodges one person in one room. The caller has locked the event. Refusals: those of `checkNights` and `writeLodging`. */
+export async function lodgeGuest(writing: LodgingWriting, ask: GuestAsk): Promise<Outcome<null>> {
+  const { participationId: id, hotel, beds, priceFen, single, arrivesOn, leavesOn } = ask
+  const nights = checkNights({ arrivesOn, leavesOn }, writing.event)
+  if (!nights.ok) return nights
+  const open = await openLodging(writing)
+  const person = open.lodging.participants.find((listed) => listed.id === id)
+  if (!person) return refuse({ code: "no_such_person" })
+  const number = roomNumberOf(ask.room)
+  // Somebody whose sex is not known shares with nobody.
+  const alone = single || person.sex === null
+  return writeLodging(open, {
+    rooms: [{ hotel, number, floor: floorOf("", number), beds, stepFree: null, priceFen }],
+    needs: [{ participationId: id, ...nights.value, single: alone, stepFree: false }],
+    guests: [
+      {
+        id,
+        ...nights.value,
+        sex: person.sex,
+        single: alone,
+        stepFree: false,
+        group: "",
+        roomId: roomKey(hotel, number),
+      },
+    ],
+    sexes: [],
+  })
+}
+
+/** The person needs no bed, and has none. The caller has locked the event. */
+export async function unlodgeGuest(writing: LodgingWriting, participationId: string): Promise<Outcome<unknown>> {
+  await writing.tx.bedNeed.deleteMany({ where: { participationId, participation: { eventId: writing.event.id } } })
+  return writeStays(await openLodging(writing), new Map([[participationId, null]]))
+}

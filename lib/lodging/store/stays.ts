@@ -1,0 +1,50 @@
+import type { z } from "zod"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { hindranceOf } from "../rules/fit"
+import { proposeAllocation } from "../rules/propose"
+import { placementOf } from "../rules/situation"
+import { roomNamer } from "../rules/words"
+import type { adoptAllocationAsk, moveGuestsAsk, Placement, restoreStaysAsk, WayBack } from "../schema/asks"
+import { inLodging } from "./open"
+import { writeBack, writeStays } from "./write"
+
+/** Makes the proposal that was seen the allocation. Refuses changed_meanwhile. */
+export const adoptAllocation = (
+  actor: Actor,
+  ask: z.output<typeof adoptAllocationAsk>,
+  now: Date,
+): Promise<Outcome<WayBack>> =>
+  inLodging(actor, ask.eventId, now, async (open) => {
+    const { changes, seen } = proposeAllocation(open.situation, ask.scope)
+    return seen === ask.seen ? writeStays(open, changes) : refuse({ code: "changed_meanwhile" })
+  })
+
+/**
+ * Puts one person into a room or out of it, or exchanges two, each for the nights that they need. Refusals: changed_meanwhile, and
+ * those of `writeStays`.
+ */
+export const moveGuests = (actor: Actor, ask: z.output<typeof moveGuestsAsk>, now: Date): Promise<Outcome<WayBack>> =>
+  inLodging(actor, ask.eventId, now, async (open) => {
+    const changes = new Map<string, Placement | null>()
+    for (const { participationId, was, roomId, pinned } of ask.moves) {
+      const lodger = open.situation.lodgers.get(participationId)
+      const guest = lodger?.wanted ?? lodger?.current
+      if (!lodger || !guest || (lodger.stay?.roomId ?? null) !== was) return refuse({ code: "changed_meanwhile" })
+      const room = open.situation.rooms.find(({ id }) => id === roomId)
+      const why = room && hindranceOf(guest, { ...room, taken: [] }, [])
+      if (room && why) {
+        const named = { name: lodger.person.name, room: roomNamer(open.lodging)(room.id) }
+        return refuse({ code: "bed_refused", ...named, why: why.cause, night: "" })
+      }
+      changes.set(participationId, roomId === null ? null : placementOf(guest, roomId, pinned))
+    }
+    return writeStays(open, changes)
+  })
+
+/** The way back from `moveGuests` and `adoptAllocation`. */
+export const restoreStays = (
+  actor: Actor,
+  ask: z.output<typeof restoreStaysAsk>,
+  now: Date,
+): Promise<Outcome<WayBack>> => inLodging(actor, ask.eventId, now, (open) => writeBack(open, ask.back))
