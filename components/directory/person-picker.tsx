@@ -16,10 +16,18 @@ const choiceOf = ({ personId, name, unit, post }: DirectoryPerson): Choice => ({
   aside: [unit, post].filter(Boolean).join(" "),
 })
 
-type Props = { name: string; label: string; single?: boolean; given?: readonly DirectoryPerson[]; except?: string }
+type Props = {
+  name: string
+  label: string
+  single?: boolean
+  given?: readonly DirectoryPerson[]
+  except?: string
+  /** The route that answers the queries. */
+  source?: string
+}
 
 /** Picks people of the directory by name, pinyin or unit. The form gets their ids as the list `name`. */
-export function PersonPicker({ name, label, single, given = [], except }: Props) {
+export function PersonPicker({ name, label, single, given = [], except, source = "/directory/find" }: Props) {
   const t = useTranslations("directory.picker")
   const [chosen, setChosen] = useState(given.map(choiceOf))
   const [query, setQuery] = useState("")
@@ -28,7 +36,7 @@ export function PersonPicker({ name, label, single, given = [], except }: Props)
     if (query === "") return
     const asking = new AbortController()
     const ask = async (): Promise<void> => {
-      const response = await fetch(`/directory/find?q=${encodeURIComponent(query)}`, { signal: asking.signal })
+      const response = await fetch(`${source}?q=${encodeURIComponent(query)}`, { signal: asking.signal })
       setAnswer({ query, found: foundPeople.parse(await response.json()).map(choiceOf) })
     }
     const timer = setTimeout(() => ask().catch(() => asking.signal.aborted || setAnswer({ query, found: null })), PAUSE)
@@ -36,7 +44,7 @@ export function PersonPicker({ name, label, single, given = [], except }: Props)
       clearTimeout(timer)
       asking.abort()
     }
-  }, [query])
+  }, [query, source])
   // Enter must never take the answer to an earlier query.
   const found = answer.query === query ? (answer.found ?? []).filter(({ id }) => id !== except) : []
   return (

@@ -21,3 +21,7 @@ export const mayDispatch = (actor: Actor, roles: CarRoles): boolean =>
 /** The named approver and the administrators. */
 export const mayApproveCars = (actor: Actor, roles: CarRoles): boolean =>
   maySetCarRule(actor) || isNamed(actor, roles.approverId)
+
+/** The dispatcher changes any request, and everybody their own. */
+export const mayChangeRequest = (actor: Actor, roles: CarRoles, request: { askedById: string }): boolean =>
+  mayDispatch(actor, roles) || isNamed(actor, request.askedById)

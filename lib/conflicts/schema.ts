@@ -45,6 +45,8 @@ export type OutsideHold = {
   venueId: string | null
   /** A conflict with a tentative hold is only a warning. */
   tentative?: boolean
+  /** The id of the meeting to or from which it takes the person. It never conflicts with that meeting. */
+  serves?: string
 }
 
 /**

@@ -27,6 +27,7 @@ export const MANUAL_PAGES = [
   "buses",
   "meals",
   "duty",
+  "cars",
   "veterans",
   "rounds",
   "undo",

@@ -4,6 +4,9 @@
  */
 export const AS_PUBLISHED = "PUBLISHED"
 
+/** The `cause` of what a car's trip holds. The `role` of a rider's hold is the id of the meeting that the ride serves, if any. */
+export const TRIP = "TRIP"
+
 /**
  * Why a room cannot be held: who has it, from when until when (set-up and clear-away included), or that the holder is
  * unknown.

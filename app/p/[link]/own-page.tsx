@@ -8,6 +8,7 @@ import { AnswerMessage } from "@/components/itinerary/said"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/accounts/store/delegates"
 import { meetingsCameTo } from "@/lib/attendance/queries/own"
+import { carsInUse } from "@/lib/cars/queries/own"
 import { isSmallMeeting } from "@/lib/events/schema"
 import { changesSince, ownPart } from "@/lib/itineraries/queries/own"
 import { publishedKinds } from "@/lib/itineraries/queries/published-hall"
@@ -66,6 +67,8 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
     ownLines(delegate, { link, locale: words.locale, zone }, own, stateOf, now),
   ])
   const came = current !== null && cameTo.has(current.entry.meetingId)
+  const hasCars = await carsInUse()
+  const carsLink = <PageLink href={`/p/${link}/cars`}>{wordsFor(words.locale, "cars")("own.title")}</PageLink>
   const answering = { words, link, part, days, leave, receipt: planReceipt(inbox), now, chosen, came }
   return htmlPage(
     { title: `${t("title")} · ${event.shortTitle}`, link },
@@ -103,6 +106,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
           {event.kind === "office" ? wordsFor(words.locale, "duty")("office.own") : t("onTheDay")}
         </PageLink>
       ) : null}
+      {hasCars && event.kind === "office" ? carsLink : null}
       {delegate.actsForUnit ? <PageLink href={`/p/${link}/unit`}>{t("forUnit")}</PageLink> : null}
       {version === null && event.kind !== "office" ? (
         <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState>
@@ -134,6 +138,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       <PersonLines label={t("lines.later")} lines={lines.later} />
       <DayList {...{ words, link, zone, now, days, views, leave, stateOf, cameTo }} asks={version !== null} />
       {inbox.length > 0 ? <Inbox words={words} link={link} items={inbox} zone={zone} /> : null}
+      {hasCars && event.kind !== "office" ? carsLink : null}
       <p className="mt-[1.6em] mb-0 px-4 text-center text-[0.85em] text-ink-2">{t("private")}</p>
       <p className="no-print m-0 px-4 text-center text-[0.85em]">
         <a href={`/p/${link}/channels`} className="mr-6 inline-flex min-h-9 items-center text-blue">

@@ -1,4 +1,5 @@
 import { crashPage, gonePage, htmlPage } from "@/app/p/[link]/document"
+import { carsInUse } from "@/lib/cars/queries/own"
 import { eventsOfLink, standingLinkByToken } from "@/lib/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/events/schema"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -41,6 +42,7 @@ async function standingPage(token: string): Promise<Response> {
   const isPast = ({ endsOn, zone }: LinkedEvent): boolean => endsOn < dayOf(clock.now(), zone)
   const coming = events.filter((event) => !isPast(event)).reverse()
   const title = t("page.title", { name: link.name })
+  const hasCars = link.personId !== null && (await carsInUse())
   const calendar = `/s/${token}/calendar.ics`
   return htmlPage(
     { title },
@@ -52,6 +54,11 @@ async function standingPage(token: string): Promise<Response> {
         </a>
       ) : null}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
+      {hasCars ? (
+        <a href={`/s/${token}/cars`} className={`${CARD} font-semibold text-blue`}>
+          {wordsFor(locale, "cars")("own.title")}
+        </a>
+      ) : null}
       {coming.length === 0 ? <p className="m-0">{t("page.nothing")}</p> : null}
       <EventList token={token} title={t("page.coming")} events={coming} />
       {events.some(({ participationId }) => !participationId) ? (

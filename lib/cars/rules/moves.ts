@@ -1,6 +1,7 @@
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { type CarPlan, type Draft, NO_CHANGE, type Outage, type PlannedTrip, type RideKey, TRIP } from "../schema/trip"
+import { TRIP } from "@/lib/ledger/schema"
+import { type CarPlan, type Draft, NO_CHANGE, type Outage, type PlannedTrip, type RideKey } from "../schema/trip"
 import { driverUnfit } from "./fitness"
 import { holdsBeside, judgeDraft, placeWithoutDrive } from "./judge"
 import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, ridesWith, stopsOf, tripOf } from "./rides"
@@ -165,7 +166,11 @@ export function withOutage(plan: CarPlan, outage: Outage): Draft {
     (trip) =>
       trip.state !== "DONE" && [trip.vehicleId, trip.driverId].includes(outage.subjectId) && overlaps(trip, outage),
   )
-  const onRoad = hit.filter(({ state }) => state === "UNDER_WAY")
+  const onRoad = hit.filter(
+    ({ state, stops }) =>
+      state === "UNDER_WAY" ||
+      stops.some(({ kind, at }) => kind === "DROP_OFF" && at <= Math.min(outage.from, plan.now)),
+  )
   const from = Math.max(outage.from, ...onRoad.map((trip) => trip.from + 1))
   const put = onRoad.map((trip) => ({
     ...trip,

@@ -9,12 +9,14 @@ import {
 } from "@/lib/dispatch/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
+import type { Refusal } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import type { Driver, Vehicle } from "../schema/fleet"
 import type { CarRequest } from "../schema/request"
 import { type CarPlan, type Draft, OUTAGE, type PlannedTrip, type RideKey, type Stop, type Trip } from "../schema/trip"
 import { approvalLacking } from "./approval"
 import { driverUnfit, vehicleUnfit } from "./fitness"
+import { placeWithoutDrive } from "./judge"
 import {
   dayIn,
   hasStarted,
@@ -27,6 +29,7 @@ import {
   sharingClass,
   stopsOf,
   tripOf,
+  unservedOn,
 } from "./rides"
 import { driveIn } from "./roads"
 
@@ -50,6 +53,16 @@ export type Posed = {
   readonly rides: ReadonlyMap<string, readonly Ride[]>
   readonly movable: readonly Trip[]
 }
+
+/** Why the search is not even asked for a ride: a place without travel times, or approval that no vehicle goes without. */
+export function whyNotPosed(plan: CarPlan, { request, wanted }: Ride): Refusal | null {
+  const lacking = plan.vehicles.map((vehicle) => approvalLacking(plan, request, { ...vehicle, hired: false }, wanted))
+  return placeWithoutDrive(plan, request.id) ?? (lacking.every(Boolean) ? (lacking[0] ?? null) : null)
+}
+
+/** The rides of an ISO day that automatic dispatch tries to serve. */
+export const ridesToDispatch = (plan: CarPlan, day: string): Ride[] =>
+  unservedOn(plan, day).filter((ride) => !whyNotPosed(plan, ride))
 
 /** One driver for each vehicle that may go: its usual one, unless a driver without a vehicle is away for less of the time. */
 function crewsOf(plan: CarPlan, span: Interval): [Vehicle, Driver][] {
@@ -112,14 +125,20 @@ function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: read
   ]
 }
 
-/** The problem of giving these rides a car within a span of time. Trips that have not begun may give way, as little as possible. */
-export function poseProblem(plan: CarPlan, span: Interval, wanted: readonly RideKey[], tariffs: Tariffs = {}): Posed {
+/** The problem of giving these rides a car within a span of time. Trips that have not begun and are not `pinned` may give way, as little as possible. */
+export function poseProblem(
+  plan: CarPlan,
+  span: Interval,
+  wanted: readonly RideKey[],
+  { tariffs = {}, pinned = [] }: { tariffs?: Tariffs; pinned?: readonly string[] } = {},
+): Posed {
   const crews = crewsOf(plan, { from: Math.min(Math.max(span.from, plan.now), span.to - 1), to: span.to })
   const driverIds = new Map(crews.map(([vehicle, driver]) => [vehicle.id, driver.id]))
   const owned = crews.map(([vehicle]) => vehicle).filter(({ hired }) => !hired)
   const movable = plan.trips.filter(
     (trip) =>
       !hasStarted(trip, plan.now) &&
+      !pinned.includes(trip.id) &&
       overlaps(trip, span) &&
       owned.some(({ id }) => id === trip.vehicleId && driverIds.get(id) === trip.driverId),
   )

@@ -84,6 +84,10 @@ export const unservedOn = (plan: CarPlan, day: string): Ride[] =>
 export const sharingClass = ({ id, alone, originKind }: CarRequest): string =>
   alone ? id : OWN_ORIGINS.includes(originKind) ? "office" : originKind
 
+/** Riders may themselves give up a ride to come, unless another noun has arranged it. */
+export const mayLeaveRide = (request: CarRequest, now: number): boolean =>
+  isLive(request) && OWN_ORIGINS.includes(request.originKind) && (request.backAt ?? request.at) > now
+
 /** Where a ride gets in and out on a trip. */
 export function stopsOf({ stops }: Pick<PlannedTrip, "stops">, key: RideKey): { pickUp: Stop; dropOff: Stop } | null {
   const [pickUp, dropOff] = stops.filter(isRide(key))

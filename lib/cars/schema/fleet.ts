@@ -10,6 +10,8 @@ export type Licence = (typeof LICENCES)[number]
 export const MOST_VEHICLES = 200
 export const MOST_PLACES = 3000
 export const MOST_SEATS = 70
+/** The end of an inspection, an insurance or a licence is shown so many days ahead. */
+export const DAYS_OF_WARNING = 30
 
 export const perhapsId = z.string().max(64).default("")
 const perhapsDay = z.union([z.literal(""), calendarDay]).default("")

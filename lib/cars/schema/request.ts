@@ -18,6 +18,8 @@ export const MOST_RIDERS = 70
 /** The way back begins at most so many days after the way there. */
 export const MOST_DAYS_AWAY = 14
 export const MOST_DAYS_AHEAD = 400
+/** Requests to come that one person can make by their own link. */
+export const MOST_OWN_REQUESTS = 50
 
 export type Payer = { readonly kind: "person" | "unit" | "event"; readonly id: string }
 
@@ -63,7 +65,9 @@ const clockTime = z.string().regex(/^([01]?\d|2[0-3]):[0-5]\d$/)
 /** Where and when, as a form has it. Without `backDay` the way back is on the same day. */
 const journeyFields = z.object({
   fromId: idInput,
-  toId: idInput,
+  toId: perhapsId,
+  /** Instead of `toId`: a place that may not be on the list yet. */
+  toName: z.string().trim().max(60).default(""),
   shape: z.enum(REQUEST_SHAPES),
   day: calendarDay,
   time: clockTime,

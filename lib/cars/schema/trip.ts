@@ -12,8 +12,7 @@ export const STOP_KINDS = ["PICK_UP", "DROP_OFF"] as const
 export const CHANGE_KINDS = ["place", "move", "takeOff", "auto", "wayOut", "outage", "delay"] as const
 export type ChangeKind = (typeof CHANGE_KINDS)[number]
 
-/** The causes of the ledger's rows that cars write. A vehicle or driver who is not available has an OUTAGE. */
-export const TRIP = "TRIP"
+/** The cause of the ledger's row for a vehicle or driver who is not available. */
 export const OUTAGE = "OUTAGE"
 
 /** One way of one request. */

@@ -30,7 +30,8 @@ type Telling = {
 export async function tellAboutCars(tx: Tx, { personIds, lines, urgentBy }: Telling, now: Date): Promise<string[]> {
   if (personIds.length === 0) return []
   if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
-  const people = personIds.map((personId) => ({ personId, category: "STAFF" as const }))
+  // Messages and personal pages belong to a list. As guests of the office they see nothing of its duty.
+  const people = personIds.map((personId) => ({ personId, category: "INVITED" as const }))
   const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
   const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
   if (!enlisted.ok || !office) throw new Error("Riders and drivers could not be put on the office's list.")

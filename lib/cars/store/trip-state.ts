@@ -1,5 +1,5 @@
+import { TRIP } from "@/lib/ledger/schema"
 import type { Tx } from "@/lib/platform/db"
-import { TRIP } from "../schema/trip"
 import { lockCars } from "./lock"
 
 /**

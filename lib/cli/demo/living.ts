@@ -7,6 +7,7 @@ import { sessionStart } from "./days"
 import { DEMO_TITLE, loadSession } from "./load-session"
 import { must } from "./must"
 import type { DemoOffice } from "./office"
+import { cars } from "./parts/cars"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
 import { directory } from "./parts/directory"
@@ -29,6 +30,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   sessionPapers,
   thisWeek,
   officeDuty,
+  cars,
   veterans,
 ]
 

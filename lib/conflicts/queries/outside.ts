@@ -1,6 +1,6 @@
 import type { Occupancy } from "@/lib/generated/prisma/client"
 import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
-import { AS_PUBLISHED } from "@/lib/ledger/schema"
+import { AS_PUBLISHED, TRIP } from "@/lib/ledger/schema"
 import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/people/queries/participants"
@@ -49,6 +49,7 @@ async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Aske
       title: row.confidential ? "" : row.title,
       venueId: row.subjectKind === "PERSON" ? row.venueId : null,
       tentative: row.subjectKind === "PERSON" && row.tentative,
+      ...(row.cause === TRIP && row.role !== "" && { serves: row.role }),
     }
   })
 }

@@ -65,9 +65,11 @@ export function hurriedFinding(group: Group<Against & { way: Way }>, prepared: P
   return makeFinding({ kind: "travel_too_short", ...way }, { ...parts, atMost: atMost(group) }, prepared)
 }
 
-/** True when two slots may share people: a meeting and those inside it, or two outside holds. */
+/** True when two slots may share people: a meeting and those inside it, two outside holds, or a meeting and the ride to it. */
 export const maySharePeople = (a: Slot, b: Slot, prepared: Prepared): boolean =>
   (a.meeting === null && b.meeting === null) ||
+  a.serves === b.id ||
+  b.serves === a.id ||
   (a.meeting !== null && b.meeting !== null && prepared.tree.related(a.id, b.id))
 
 /**

@@ -25,6 +25,8 @@ export type Slot = {
   optional: ReadonlySet<number> | null
   /** True for a tentative outside hold. */
   tentative: boolean
+  /** See `OutsideHold`. */
+  serves?: string
 }
 
 /** The plan, indexed for the rules: slots sorted by start, people by number. */
@@ -58,7 +60,7 @@ function outsideSlots(plan: ConflictPlan, roster: RosterIndex): Slot[] {
   for (const hold of holds) {
     const number = numbers.get(hold.subjectId)
     if (number === undefined) continue
-    const key = `${hold.causeId} ${hold.from} ${hold.to}`
+    const key = `${hold.causeId} ${hold.from} ${hold.to} ${hold.serves ?? ""}`
     const known = slots.get(key)
     if (known) known.people.push(number)
     else {
@@ -73,6 +75,7 @@ function outsideSlots(plan: ConflictPlan, roster: RosterIndex): Slot[] {
         people: NOBODY,
         optional: null,
         tentative,
+        serves: hold.serves,
       }
       slots.set(key, { slot, people: [number] })
     }

@@ -38,6 +38,7 @@ export async function addOfficePeople(
     const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
     if (!enlisted.ok) return enlisted
     const { ids } = enlisted.value
+    await tx.participation.updateMany({ where: { id: { in: [...ids.values()] } }, data: { category: "STAFF" } })
     const inOffice = { participation: { eventId: OFFICE_ID } }
     if (role) {
       const picked = personIds.flatMap((personId) => ids.get(personId) ?? [])

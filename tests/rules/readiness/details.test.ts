@@ -8,6 +8,7 @@ import { findingWords } from "@/lib/readiness/queries/words"
 import { CHECKS, type EventSnapshot } from "@/lib/readiness/rules/registry"
 import { rounds } from "@/tests/support/rounds"
 import { BUS_AND_MEAL_FAULTS, busAndMealFacts, cleanBusesAndMeals } from "./bus-and-meal-faults"
+import { CAR_FAULTS, cleanCars } from "./car-faults"
 import { cleanEvent } from "./clean-event"
 import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
@@ -46,6 +47,7 @@ const GROUNDS = [
   ground("buses and meals", cleanBusesAndMeals, BUS_AND_MEAL_FAULTS, busAndMealFacts),
   ground("day", cleanDay, DAY_FAULTS, (day) => day),
   ground("lodging", cleanLodging, LODGING_FAULTS, (event) => event),
+  ground("cars", cleanCars, CAR_FAULTS, (event) => event),
   ground(
     "deaths",
     () => ({ dead: [] as { id: string; name: string }[] }),

@@ -1,5 +1,6 @@
 import { accountInputs } from "./inputs-accounts"
 import { busAndMealInputs } from "./inputs-buses"
+import { carInputs } from "./inputs-cars"
 import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
@@ -38,6 +39,7 @@ export type Trial = {
 export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...accountInputs,
   ...peopleInputs,
+  ...carInputs,
   ...directoryInputs,
   ...lodgingInputs,
   ...veteranInputs,

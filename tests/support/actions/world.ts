@@ -7,6 +7,7 @@ import { derivedKey } from "@/lib/platform/secret"
 import { bigHall } from "@/tests/support/paper-plan"
 import { sessionPlan } from "@/tests/support/paper-session"
 import { asOwner } from "../database"
+import { makeCarsWorld } from "./cars-world"
 import { makeDirectoryWorld } from "./directory-world"
 import { makeRoomsWorld } from "./rooms-world"
 import { makeVeteransWorld } from "./veterans-world"
@@ -274,6 +275,7 @@ export async function makeWorld(): Promise<void> {
   await makePaperwork()
   await makeLinks()
   await makeDirectoryWorld(ORGANISER)
+  await makeCarsWorld()
   await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })
 }

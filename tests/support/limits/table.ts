@@ -2,6 +2,10 @@ import { UPLOAD_MB } from "@/components/ui/upload-limit"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/accounts/rules/throttle"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/bookings/schema"
 import { MOST_BUS_SEATS, MOST_BUSES } from "@/lib/buses/schema/asks"
+import { MOST_PLACES, MOST_SEATS, MOST_VEHICLES } from "@/lib/cars/schema/fleet"
+import { MOST_DAYS_AHEAD, MOST_DAYS_AWAY, MOST_OWN_REQUESTS, MOST_RIDERS } from "@/lib/cars/schema/request"
+import { MOST_STOPS, MOST_TRIPS_AT_ONCE } from "@/lib/cars/schema/trip"
+import { MOST_CHANGES } from "@/lib/cars/store/changes"
 import { PROBLEM_LIMITS as PROBLEM } from "@/lib/cli/arrange/limits"
 import { MAX_HEADER } from "@/lib/cli/backup-file"
 import { MOST_ADVISED } from "@/lib/cli/conflicts"
@@ -160,6 +164,15 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "Contingency plans", rows: n`${MOST_PLANS}, with ${MOST_NOTES} comments each` },
     { input: "A duty roster", rows: n`${MOST_SHIFTS} shifts; in the office's roster, only those to come count` },
+    { input: "The fleet", rows: n`${MOST_VEHICLES} vehicles of up to ${MOST_SEATS} seats, ${MOST_PLACES} places` },
+    {
+      input: "A request for a car",
+      rows: n`${MOST_RIDERS} named riders, ${MOST_DAYS_AHEAD} days ahead, ${MOST_DAYS_AWAY} days away; ${MOST_OWN_REQUESTS} by one person's link`,
+    },
+    {
+      input: "A change of the dispatch board",
+      rows: n`${MOST_TRIPS_AT_ONCE} trips of ${MOST_STOPS} stops; the last ${MOST_CHANGES} of a day can be taken back`,
+    },
     { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
     { input: "A round", rows: n`${MOST_ROUND_DAYS} days, ${MOST_TEAMS} teams` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },

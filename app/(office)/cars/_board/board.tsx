@@ -1,0 +1,203 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useLocale, useTranslations } from "next-intl"
+import { type ReactNode, useEffect, useRef } from "react"
+import { Button, LinkButton } from "@/components/ui/button"
+import { inputClass } from "@/components/ui/field"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout } from "@/components/ui/panel"
+import { isSecondClick } from "@/components/ui/pointer/double-click"
+import { useAction } from "@/components/ui/use-action"
+import { useList } from "@/components/ui/use-list"
+import type { Price } from "@/lib/car-accounts/rules/price"
+import type { Board } from "@/lib/cars/queries/board"
+import { dayIn, isLive, keyOf, unservedOn } from "@/lib/cars/rules/rides"
+import { NO_CHANGE } from "@/lib/cars/schema/trip"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayLabel } from "@/lib/kernel/zoned"
+import { undoDispatchAction } from "../actions"
+import { OutageDialog } from "./outage-dialog"
+import { Preview, Searching } from "./preview"
+import { RequestLine } from "./request-line"
+import { RequestList } from "./request-list"
+import { RidePanel } from "./ride-panel"
+import { Timeline } from "./timeline"
+import { TripPanel } from "./trip-panel"
+import { type Desk, useDesk } from "./use-desk"
+
+function HeadButtons({ desk }: { desk: Desk }) {
+  const t = useTranslations("cars")
+  const router = useRouter()
+  const { day, plan, mayDispatch } = desk.board
+  return (
+    <>
+      <div className="flex gap-1">
+        <LinkButton href={`/cars?day=${dayAfter(day, -1)}`} aria-label={t("board.dayBefore")}>
+          ‹
+        </LinkButton>
+        <LinkButton href="/cars">{t("board.today")}</LinkButton>
+        <LinkButton href={`/cars?day=${dayAfter(day, 1)}`} aria-label={t("board.dayAfter")}>
+          ›
+        </LinkButton>
+        <input
+          type="date"
+          aria-label={t("board.goTo")}
+          className={inputClass}
+          defaultValue={day}
+          onChange={({ target }) => /^2\d{3}-/.test(target.value) && router.push(`/cars?day=${target.value}`)}
+        />
+      </div>
+      {mayDispatch && plan.vehicles.length > 0 ? (
+        <>
+          {plan.trips.some(({ from }) => dayIn(plan, from) === day) ? (
+            <FileLink href={`/cars/slips?day=${day}`}>{t("board.print")}</FileLink>
+          ) : null}
+          <OutageDialog desk={desk} />
+          <Button onClick={() => desk.propose("auto", NO_CHANGE)}>{t("changes.auto")}</Button>
+        </>
+      ) : null}
+    </>
+  )
+}
+
+/** What has to be entered before a car can be given out. */
+function FirstSteps({ board: { plan, mayDispatch } }: { board: Board }) {
+  const t = useTranslations("cars")
+  const step = !plan.rule.baseId
+    ? "base"
+    : plan.drivers.length === 0
+      ? "drivers"
+      : plan.vehicles.length === 0
+        ? "vehicles"
+        : null
+  if (!step) return null
+  const tab = step === "base" ? "places" : "fleet"
+  return (
+    <Callout
+      title={t(`first.${step}`)}
+      action={mayDispatch ? <LinkButton href={`/cars/${tab}`}>{t(`tabs.${tab}`)}</LinkButton> : null}
+    >
+      {mayDispatch ? null : t("readOnly")}
+    </Callout>
+  )
+}
+
+function Undo({ desk }: { desk: Desk }) {
+  const t = useTranslations("cars")
+  const { lastChange } = desk.board
+  const { run, busy } = useAction(undoDispatchAction, {
+    done: t("board.undone"),
+    onDone: ({ toCall }) => desk.setToCall(toCall),
+  })
+  if (!lastChange) return null
+  return (
+    <Button size="sm" busy={busy} onClick={(event) => isSecondClick(event) || run({ changeId: lastChange.id })}>
+      {t("board.undo", { change: t(`changes.${lastChange.kind}`), name: lastChange.byName })}
+    </Button>
+  )
+}
+
+/** The chosen trip or ride, or else the first ride without a car; above it the change that is being made. */
+function Side({ desk }: { desk: Desk }) {
+  const t = useTranslations("cars")
+  const list = useList()
+  const { board, subject, pending, progress, toCall } = desk
+  const { plan, day } = board
+  const box = useRef<HTMLDivElement>(null)
+  // Where the panels stand below the board, what was asked for comes into view. A drag must not move the page.
+  const asked = desk.hand ? null : (pending?.kind ?? subject)
+  useEffect(() => {
+    if (asked && (box.current?.getBoundingClientRect().top ?? 0) > window.innerHeight * 0.7)
+      box.current?.scrollIntoView()
+  }, [asked])
+  const trip = subject && "tripId" in subject ? plan.trips.find(({ id }) => id === subject.tripId) : undefined
+  const [first] =
+    pending || progress !== null
+      ? []
+      : unservedOn(plan, day).sort((a, b) => Number(a.latest < plan.now) - Number(b.latest < plan.now))
+  const ride = subject ? "requestId" in subject && subject : first && { requestId: first.requestId, leg: first.leg }
+  return (
+    <div ref={box} className="flex min-w-0 flex-col gap-3 xl:col-start-2 xl:row-span-2 xl:row-start-1">
+      {toCall.length > 0 ? (
+        <Callout
+          tone="amber"
+          title={t("toCall", { names: list([...new Set(toCall)]) })}
+          action={
+            <Button size="sm" onClick={() => desk.setToCall([])}>
+              {t("board.called")}
+            </Button>
+          }
+        />
+      ) : null}
+      <div aria-live="polite" className="empty:hidden">
+        {progress === null ? null : <Searching desk={desk} progress={progress} />}
+        {pending ? <Preview desk={desk} pending={pending} /> : null}
+      </div>
+      {trip ? <TripPanel key={trip.id} desk={desk} trip={trip} /> : null}
+      {ride ? <RidePanel key={keyOf(ride)} desk={desk} rideKey={ride} /> : null}
+      {trip || ride || pending || progress !== null ? null : (
+        <p className="m-0 rounded-lg border border-line bg-white px-4 py-3 text-ink-2 text-sm">
+          {t("board.allServed")}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** 派车: one day of the fleet. `children` stand under the board. */
+export function DispatchBoard({
+  board,
+  prices,
+  children,
+}: {
+  board: Board
+  prices: readonly Price[]
+  children?: ReactNode
+}) {
+  const t = useTranslations("cars")
+  const locale = useLocale()
+  const desk = useDesk(board, prices)
+  const { plan, day, span } = board
+  const requests = plan.requests.filter(({ at, backAt }) =>
+    [at, backAt ?? at].some((minute) => dayIn(plan, minute) === day),
+  )
+  const unserved = new Set(unservedOn(plan, day).map(({ requestId }) => requestId)).size
+  const vehicles = plan.vehicles.filter(({ retired, hired }) => !retired && !hired).length
+  const lead = (
+    <>
+      {t("board.counts", { vehicles, requests: requests.filter(isLive).length })}
+      {unserved > 0 ? <span className="text-seal"> · {t("board.unserved", { count: unserved })}</span> : null}
+    </>
+  )
+  return (
+    <>
+      <PageHead
+        title={`${t("title")} · ${dayLabel(fromMinutes(span.from), plan.zone, locale)}`}
+        lead={lead}
+        actions={<HeadButtons desk={desk} />}
+      />
+      <div className="grid grid-cols-1 items-start gap-4 xl:grid-cols-[minmax(0,1fr)_340px] xl:grid-rows-[auto_1fr]">
+        <div className="flex min-w-0 flex-col gap-3">
+          <FirstSteps board={board} />
+          {plan.holidays.includes(day) ? <Callout tone="amber" title={t("board.sealed")} /> : null}
+          {plan.rule.baseId ? <RequestLine choices={board.choices} /> : null}
+          <Timeline desk={desk} />
+          {board.mayDispatch ? (
+            <div className="flex flex-wrap items-center justify-between gap-2">
+              <p className="m-0 text-ink-2 text-xs">{t("board.keys")}</p>
+              <Undo desk={desk} />
+            </div>
+          ) : null}
+        </div>
+        <Side desk={desk} />
+        <div className="flex min-w-0 flex-col gap-4">
+          {children}
+          <RequestList desk={desk} requests={requests} />
+        </div>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,95 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { Button } from "@/components/ui/button"
+import { useRefusalWords } from "@/components/ui/refusal-words"
+import { useList } from "@/components/ui/use-list"
+import { peopleTold, rideChanges, tripChanges, warningsOf } from "@/lib/cars/rules/effects"
+import { keyOf, tripOf, unservedOn } from "@/lib/cars/rules/rides"
+import { sentenceText } from "@/lib/kernel/sentence"
+import { PLAIN_LIST, SidePanel } from "./side"
+import type { Desk, Pending } from "./use-desk"
+import { useBoardWords } from "./use-words"
+
+export function Searching({ desk, progress }: { desk: Desk; progress: number }) {
+  const t = useTranslations("cars")
+  return (
+    <SidePanel title={t("board.searching")}>
+      <progress className="w-full" value={progress} aria-label={t("board.searching")} />
+      <div className="flex flex-wrap gap-2">
+        <Button onClick={desk.stopSearch}>{t("board.stop")}</Button>
+        <Button onClick={desk.drop}>{t("board.drop")}</Button>
+      </div>
+    </SidePanel>
+  )
+}
+
+/** What a change touches, who is told of it, or why it cannot be made. */
+export function Preview({ desk, pending: { kind, draft, refusal } }: { desk: Desk; pending: Pending }) {
+  const t = useTranslations("cars")
+  const locale = useLocale()
+  const list = useList()
+  const refusalWords = useRefusalWords()
+  const { plan, day } = desk.board
+  const words = useBoardWords(desk.board)
+  const cancel = <Button onClick={desk.drop}>{t("board.drop")}</Button>
+  if (refusal)
+    return (
+      <SidePanel title={t("board.whyNot")} tone="seal">
+        <p className="m-0">{refusalWords(refusal)}</p>
+        {cancel}
+      </SidePanel>
+    )
+  const rides = rideChanges(plan, draft)
+  const left = kind === "auto" ? unservedOn(plan, day).filter((ride) => !tripOf(draft.put, ride)) : []
+  const voided = plan.trips.filter(({ id }) => draft.cancel.includes(id)).map(({ ticket }) => ticket)
+  const people = peopleTold(plan, draft).map(({ name }) => name)
+  const isEmpty = tripChanges(plan, draft).length === 0 && !draft.outage
+  const { outage } = draft
+  const subject = [...plan.vehicles, ...plan.drivers].find(({ id }) => id === outage?.subjectId)
+  const warnings = warningsOf(plan, draft).map((warning) => sentenceText(t, warning, { locale, zone: plan.zone }))
+  return (
+    <SidePanel title={t(`changes.${kind}`)} tone="pine">
+      {outage && subject ? (
+        <p className="m-0 font-medium">
+          {t("outage.line", { name: subject.name, from: words.time(outage.from), to: words.time(outage.to) })}
+        </p>
+      ) : null}
+      {rides.length === 0 ? (
+        <p className="m-0">{t(isEmpty ? "board.nothingToChange" : "board.noRiderTouched")}</p>
+      ) : null}
+      <ul className={PLAIN_LIST}>
+        {rides.map(({ before, after, ...key }) => (
+          <li key={keyOf(key)} className={after ? undefined : "text-seal"}>
+            <b>{words.who(key.requestId)}</b> {key.leg === "BACK" ? `${t("legs.BACK")} ` : ""}
+            {before ? `${words.seat(before)} → ` : ""}
+            {after ? words.seat(after) : t("states.unserved")}
+            {before && after && before.pickUp.at === after.pickUp.at && before.dropOff.at !== after.dropOff.at
+              ? ` · ${t("board.arrives", { time: words.time(after.dropOff.at) })}`
+              : ""}
+          </li>
+        ))}
+      </ul>
+      {left.length > 0 ? (
+        <p className="m-0 text-seal">
+          {t("board.left", { names: list([...new Set(left.map(({ requestId }) => words.who(requestId)))]) })}
+        </p>
+      ) : null}
+      {[...new Set(warnings)].map((warning) => (
+        <p key={warning} className="m-0 text-amber">
+          ▲ {warning}
+        </p>
+      ))}
+      {voided.length > 0 ? <p className="m-0 text-ink-2">{t("board.voided", { tickets: list(voided) })}</p> : null}
+      {people.length > 0 ? (
+        <p className="m-0 text-ink-2">{t("board.tells", { count: people.length, names: list(people) })}</p>
+      ) : null}
+      {isEmpty ? null : (
+        <Button tone="primary" busy={desk.isBusy} onClick={() => desk.carryOut(kind, draft)}>
+          {t(people.length > 0 ? "board.confirmAndTell" : "board.confirm")}
+        </Button>
+      )}
+      {cancel}
+    </SidePanel>
+  )
+}

@@ -1,0 +1,45 @@
+import { type Price, priceFor, tripShares } from "@/lib/car-accounts/rules/price"
+import { CAR_TO_HIRE, type Tariffs } from "@/lib/cars/rules/problem"
+import { pickUpsOf, rideOf, stopsOf } from "@/lib/cars/rules/rides"
+import { driveIn, metresOf } from "@/lib/cars/rules/roads"
+import type { CarPlan, PlannedTrip } from "@/lib/cars/schema/trip"
+
+const TO_HIRE = { id: CAR_TO_HIRE, kind: "SEDAN", hired: true }
+
+/** The day's prices as the search ranks by them. */
+export const tariffsOf = (plan: CarPlan, prices: readonly Price[], day: string): Tariffs =>
+  Object.fromEntries(
+    [...plan.vehicles, TO_HIRE].flatMap(({ id, kind, hired }) => {
+      const price = priceFor(prices, { day, kind, hired })
+      return price ? [[id, { perKilometre: price.kmFen, perTrip: price.tripFen }]] : []
+    }),
+  )
+
+/** What the payer of a request is expected to be charged for these trips, in fen; null when the list lacks a price. */
+export function expectedCharge(
+  plan: CarPlan,
+  prices: readonly Price[],
+  day: string,
+  trips: readonly PlannedTrip[],
+  requestId: string,
+): number | null {
+  let fen = 0
+  for (const trip of trips.filter(({ stops }) => stops.some((stop) => stop.requestId === requestId))) {
+    const { kind, hired } = plan.vehicles.find(({ id }) => id === trip.vehicleId) ?? TO_HIRE
+    if (!priceFor(prices, { day, kind, hired })) return null
+    const rides = pickUpsOf(trip).map((stop) => {
+      const { fromId, toId, request } = rideOf(plan, stop)
+      const arrived =
+        stop.leg === "BACK" && request.shape === "WAIT" ? stopsOf(trip, { ...stop, leg: "OUT" })?.dropOff.at : undefined
+      return {
+        id: request.id,
+        metres: driveIn(plan, fromId, toId)?.metres ?? 0,
+        waitingMinutes: stop.at - (arrived ?? stop.at),
+      }
+    })
+    const waitingMinutes = Math.max(0, ...rides.map((ride) => ride.waitingMinutes))
+    const shares = tripShares(prices, { day, kind, hired, metres: metresOf(plan, trip.stops), waitingMinutes, rides })
+    fen += shares.filter((_, at) => rides[at]?.id === requestId).reduce((sum, share) => sum + share, 0)
+  }
+  return fen
+}

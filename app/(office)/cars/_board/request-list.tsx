@@ -1,0 +1,149 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { formOfRequest } from "@/lib/cars/rules/form"
+import { isLive, legsOf, tripOf, whoOf } from "@/lib/cars/rules/rides"
+import type { CarRequest } from "@/lib/cars/schema/request"
+import { RequestDialog } from "../_components/request-form"
+import { followMeetingAction, withdrawCarRequestAction } from "../actions"
+import { startOf } from "./hand"
+import { ApproveButton, seenOf } from "./request-buttons"
+import type { Desk } from "./use-desk"
+import { useBoardWords } from "./use-words"
+
+type Props = { desk: Desk; request: CarRequest }
+
+function Cars({ desk, request }: Props) {
+  const t = useTranslations("cars")
+  const { plan, behind } = desk.board
+  const words = useBoardWords(desk.board)
+  if (!isLive(request))
+    return (
+      <>
+        <Badge>{t(`states.${request.state}`)}</Badge> {request.returnReason}
+      </>
+    )
+  return (
+    <div className="flex flex-wrap items-center gap-1">
+      {legsOf(request).map((leg) => {
+        const key = { requestId: request.id, leg }
+        const trip = tripOf(plan.trips, key)
+        const state = trip
+          ? `${words.vehicle(trip.vehicleId)} ${words.time(startOf(plan, key))}`
+          : t(request.state === "WAITING" ? "states.WAITING" : "states.unserved")
+        return (
+          <button
+            key={leg}
+            type="button"
+            className="min-h-6 border-0 bg-transparent p-0"
+            onClick={() => desk.choose(trip ? { tripId: trip.id } : key)}
+          >
+            <Badge tone={trip ? "blue" : request.state === "WAITING" ? "amber" : "seal"}>
+              {leg === "BACK" ? `${t("legs.BACK")} ` : ""}
+              {state}
+            </Badge>
+          </button>
+        )
+      })}
+      {behind.includes(request.id) ? (
+        <Badge mark tone="amber">
+          {t("request.behind")}
+        </Badge>
+      ) : null}
+    </div>
+  )
+}
+
+function Buttons({ desk, request }: Props) {
+  const t = useTranslations("cars")
+  const { plan, choices, changeable, behind, mayApprove } = desk.board
+  const about = whoOf(request)
+  const isOver = legsOf(request).every((leg) => tripOf(plan.trips, { requestId: request.id, leg })?.state === "DONE")
+  const mayChange = changeable.includes(request.id) && !isOver
+  const onDone = ({ toCall }: { toCall: string[] }): void => desk.setToCall(toCall)
+  return (
+    <div className="flex flex-wrap gap-1.5">
+      {mayApprove && request.state === "WAITING" ? <ApproveButton request={request} size="sm" /> : null}
+      {mayChange && behind.includes(request.id) ? (
+        <ActionButton
+          label={t("request.follow")}
+          about={about}
+          size="sm"
+          action={followMeetingAction}
+          input={seenOf(request)}
+          done={t("request.followed")}
+          onDone={onDone}
+        />
+      ) : null}
+      {mayChange ? (
+        <RequestDialog
+          label={t(isLive(request) ? "edit" : "request.again")}
+          about={about}
+          size="sm"
+          given={formOfRequest(request, plan.zone)}
+          choices={choices}
+          payerName={request.payerName}
+        />
+      ) : null}
+      {mayChange && request.state !== "CANCELLED" ? (
+        <FormDialog
+          label={t("request.withdraw")}
+          about={about}
+          size="sm"
+          lead={t("request.withdrawLead")}
+          submit={t("request.withdrawSubmit")}
+          done={t("request.withdrawn")}
+          action={withdrawCarRequestAction}
+          fixed={seenOf(request)}
+          onDone={onDone}
+        />
+      ) : null}
+    </div>
+  )
+}
+
+/** The requests of the day, also those that were sent back or cancelled. */
+export function RequestList({ desk, requests }: { desk: Desk; requests: readonly CarRequest[] }) {
+  const t = useTranslations("cars")
+  const { day, choices } = desk.board
+  const words = useBoardWords(desk.board)
+  const add = choices.places.length > 0 && (
+    <RequestDialog label={t("request.add")} size="sm" given={{ riders: [], day }} choices={choices} />
+  )
+  return (
+    <Panel title={t("request.list")} actions={add}>
+      <PlainTable
+        label={t("request.list")}
+        columns={[t("request.riders"), t("request.journey"), t("tabs.board"), t("actions")]}
+        empty={t("request.none")}
+        rows={requests.map((request) => {
+          const back = request.backAt !== null && t("board.backAt", { time: words.time(request.backAt) })
+          const approved = request.approvedByName && t("request.approvedBy", { name: request.approvedByName })
+          const about = [
+            back,
+            request.shape === "WAIT" && t("shapes.WAIT"),
+            request.alone && t("request.alone"),
+            request.purpose,
+            approved,
+          ]
+          return {
+            key: request.id,
+            cells: [
+              <b key="who">{words.who(request.id)}</b>,
+              <div key="way">
+                {words.way({ requestId: request.id, leg: "OUT" })}
+                <div className="text-ink-2 text-xs">{about.filter(Boolean).join(" · ")}</div>
+              </div>,
+              <Cars key="cars" desk={desk} request={request} />,
+              <Buttons key="buttons" desk={desk} request={request} />,
+            ],
+          }
+        })}
+      />
+    </Panel>
+  )
+}

@@ -1,0 +1,63 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { Badge } from "@/components/ui/badge"
+import { Button, LinkButton } from "@/components/ui/button"
+import { useRefusalWords } from "@/components/ui/refusal-words"
+import { takeOff } from "@/lib/cars/rules/moves"
+import { whyNotPosed } from "@/lib/cars/rules/problem"
+import { rideOf, ridesWith, tripOf } from "@/lib/cars/rules/rides"
+import type { RideKey } from "@/lib/cars/schema/trip"
+import { startOf } from "./hand"
+import { HandFields } from "./hand-fields"
+import { ApproveButton, ReturnDialog } from "./request-buttons"
+import { SidePanel } from "./side"
+import type { Desk } from "./use-desk"
+import { useBoardWords } from "./use-words"
+import { WaysOut } from "./ways-out"
+
+/** One way of a request: why it has no car and what can be done, or how it gets another. */
+export function RidePanel({ desk, rideKey }: { desk: Desk; rideKey: RideKey }) {
+  const t = useTranslations("cars")
+  const refusalWords = useRefusalWords()
+  const { board } = desk
+  const { plan, mayDispatch, mayApprove } = board
+  const words = useBoardWords(board)
+  const ride = rideOf(plan, rideKey)
+  const { request } = ride
+  const trip = tripOf(plan.trips, ride)
+  const hindrance = trip ? null : whyNotPosed(plan, ride)
+  const badge = trip ? (
+    <Badge tone="blue">{words.vehicle(trip.vehicleId)}</Badge>
+  ) : (
+    <Badge tone="seal">{t(request.state === "WAITING" ? "states.WAITING" : "states.unserved")}</Badge>
+  )
+  const back = request.backAt === null ? "" : t("board.backAt", { time: words.time(request.backAt) })
+  const about = [
+    t(`shapes.${request.shape}`),
+    back,
+    request.alone && t("request.alone"),
+    request.purpose,
+    request.contact,
+  ]
+  return (
+    <SidePanel title={`${words.who(request.id)} ${words.way(ride)}`} badge={badge} tone={trip ? "plain" : "seal"}>
+      <p className="m-0 text-ink-2">{about.filter(Boolean).join(" · ")}</p>
+      {hindrance ? <p className="m-0">{refusalWords(hindrance)}</p> : null}
+      {hindrance?.code === "place_without_drive" && mayDispatch ? (
+        <LinkButton href="/cars/places">{t("tabs.places")}</LinkButton>
+      ) : null}
+      {mayApprove && (request.state === "WAITING" || hindrance?.code === "car_sealed") ? (
+        <ApproveButton request={request} />
+      ) : null}
+      {mayDispatch && !trip && !hindrance && !desk.pending ? <WaysOut desk={desk} ride={ride} /> : null}
+      {mayDispatch ? <HandFields desk={desk} subject={rideKey} at={startOf(plan, ride)} /> : null}
+      {mayDispatch && trip ? (
+        <Button tone="danger" onClick={() => desk.propose("takeOff", takeOff(plan, ridesWith(plan, ride)))}>
+          {t("changes.takeOff")}
+        </Button>
+      ) : null}
+      {mayDispatch || mayApprove ? <ReturnDialog desk={desk} request={request} /> : null}
+    </SidePanel>
+  )
+}

@@ -1,0 +1,119 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { useMemo, useState } from "react"
+import { useProposal } from "@/components/dispatch/use-proposal"
+import { useAction } from "@/components/ui/use-action"
+import type { Price } from "@/lib/car-accounts/rules/price"
+import type { Board } from "@/lib/cars/queries/board"
+import { tripChanges } from "@/lib/cars/rules/effects"
+import { judgeDraft } from "@/lib/cars/rules/judge"
+import { joined, planAfter } from "@/lib/cars/rules/moves"
+import { draftOf, type Posed, poseProblem, ridesToDispatch } from "@/lib/cars/rules/problem"
+import { tripOf } from "@/lib/cars/rules/rides"
+import { type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/schema/trip"
+import type { Refusal } from "@/lib/kernel/outcome"
+import { useDone } from "../_components/use-done"
+import { dispatchAction } from "../actions"
+import { draftOfHand, type Hand, type Subject } from "./hand"
+import { tariffsOf } from "./prices"
+
+/** A change that is shown and not yet carried out. With a `refusal` it cannot be. */
+export type Pending = { readonly kind: ChangeKind; readonly draft: Draft; readonly refusal: Refusal | null }
+
+/** A change that the search completes: `first` happens in any case. It holds only for the day as it was `seen`. */
+type Search = { readonly kind: ChangeKind; readonly first: Draft; readonly posed: Posed | null; readonly seen: string }
+
+/** What the dispatcher has chosen and is about to do. */
+export function useDesk(board: Board, prices: readonly Price[]) {
+  const { plan, day, span, seen } = board
+  const t = useTranslations("cars")
+  const done = useDone()
+  const router = useRouter()
+  const run = useProposal()
+  const [chosen, setChosen] = useState<Subject | null>(null)
+  const [hand, setHand] = useState<Hand | null>(null)
+  const [search, setSearch] = useState<Search | null>(null)
+  const [toCall, setToCall] = useState<readonly string[]>([])
+  const tariffs = useMemo(() => tariffsOf(plan, prices, day), [plan, prices, day])
+  const stands =
+    chosen &&
+    ("tripId" in chosen
+      ? plan.trips.some(({ id }) => id === chosen.tripId)
+      : plan.requests.some(
+          ({ id, state, shape }) =>
+            id === chosen.requestId &&
+            ["WAITING", "APPROVED"].includes(state) &&
+            (chosen.leg === "OUT" || shape !== "ONE_WAY"),
+        ))
+  const subject = stands ? chosen : null
+
+  const pending = useMemo((): Pending | null => {
+    if (search) {
+      if (search.seen !== seen) return { kind: search.kind, draft: NO_CHANGE, refusal: { code: "car_plan_changed" } }
+      if (search.posed && !run.proposal) return null
+      const draft =
+        search.posed && run.proposal ? joined(search.first, draftOf(search.posed, run.proposal.trips)) : search.first
+      return { kind: search.kind, draft, refusal: judgeDraft(plan, draft) }
+    }
+    if (!subject || !hand || hand.vehicleId === "") return null
+    const kind = "tripId" in subject || tripOf(plan.trips, subject) ? "move" : "place"
+    const outcome = draftOfHand(plan, subject, hand)
+    if (!outcome.ok) return { kind, draft: NO_CHANGE, refusal: outcome.refusal }
+    return tripChanges(plan, outcome.value).length > 0 ? { kind, draft: outcome.value, refusal: null } : null
+  }, [search, seen, run.proposal, plan, subject, hand])
+
+  const drop = (): void => {
+    run.drop()
+    setSearch(null)
+    setHand(null)
+  }
+  const saving = useAction(dispatchAction, {
+    onDone: (value) => {
+      drop()
+      setChosen(null)
+      setToCall(value.toCall)
+      done(t("board.done"), [])
+    },
+  })
+  return {
+    board,
+    prices,
+    tariffs,
+    subject,
+    hand: subject ? hand : null,
+    pending,
+    toCall,
+    setToCall,
+    drop,
+    isBusy: saving.busy,
+    /** From 0 to 1 while the search runs. */
+    progress: search && run.state === "running" ? run.progress : null,
+    stopSearch: run.stop,
+    choose(next: Subject | null, put: Hand | null = null): void {
+      drop()
+      setChosen(next)
+      setHand(put)
+    },
+    /** Shows a change. After a breakdown or a delay the search finds other cars for its riders; for `auto`, cars for all. */
+    propose(kind: ChangeKind, first: Draft): void {
+      drop()
+      const next = planAfter(plan, first)
+      const wanted =
+        kind === "takeOff"
+          ? []
+          : ridesToDispatch(next, day).filter((ride) => kind === "auto" || tripOf(plan.trips, ride))
+      const posed =
+        wanted.length > 0 ? poseProblem(next, span, wanted, { tariffs, pinned: first.put.map(({ id }) => id) }) : null
+      setSearch({ kind, first, posed, seen })
+      if (posed) run.start({ ...posed.problem, forHire: [] })
+    },
+    async carryOut(kind: ChangeKind, draft: Draft): Promise<void> {
+      if (saving.busy) return
+      const outcome = await saving.run({ day, seen, kind, ...draft })
+      if (outcome && !outcome.ok) router.refresh()
+    },
+  }
+}
+export type Desk = ReturnType<typeof useDesk>

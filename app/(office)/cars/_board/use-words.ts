@@ -1,0 +1,51 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { useList } from "@/components/ui/use-list"
+import type { Seat } from "@/lib/cars/rules/effects"
+import { dayIn, pickUpsOf, requestIn, rideOf, whoOf } from "@/lib/cars/rules/rides"
+import { placeName } from "@/lib/cars/rules/roads"
+import type { CarPlan, PlannedTrip, RideKey } from "@/lib/cars/schema/trip"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { shortDay, timeOf } from "@/lib/kernel/zoned"
+
+/** How the board of a day words times, rides and trips. */
+export function useBoardWords({ plan, day }: { plan: CarPlan; day: string }) {
+  const t = useTranslations("cars")
+  const locale = useLocale()
+  const list = useList()
+  const time = (minute: number): string => {
+    const clock = timeOf(fromMinutes(minute), plan.zone)
+    return dayIn(plan, minute) === day ? clock : `${shortDay(fromMinutes(minute), plan.zone, locale)} ${clock}`
+  }
+  const vehicle = (vehicleId: string): string =>
+    plan.vehicles.find(({ id }) => id === vehicleId)?.name ?? t("ways.hiredCar")
+  const driver = (driverId: string | null): string => plan.drivers.find(({ id }) => id === driverId)?.name ?? ""
+  const who = (requestId: string): string => {
+    const request = requestIn(plan, requestId)
+    const group = request.groupName && t("group", { name: request.groupName, count: request.groupCount })
+    return whoOf({ ...request, groupName: group })
+  }
+  return {
+    time,
+    vehicle,
+    driver,
+    who,
+    /** "14:00 → 南坪镇". A ride that does not begin at the base names its origin. */
+    way: (key: RideKey): string => {
+      const { due, wanted, fromId, toId } = rideOf(plan, key)
+      const from = fromId === plan.rule.baseId ? "" : `${placeName(plan, fromId)} `
+      return `${due === null ? time(wanted) : t("board.dueBy", { time: time(due) })} ${from}→ ${placeName(plan, toId)}`
+    },
+    seat: (seat: Seat): string =>
+      [vehicle(seat.vehicleId), driver(seat.driverId), time(seat.pickUp.at)].filter(Boolean).join(" "),
+    riders: (trip: PlannedTrip): string => list([...new Set(pickUpsOf(trip).map(({ requestId }) => who(requestId)))]),
+    /** The places of a trip other than the base. */
+    places: ({ stops }: PlannedTrip): string =>
+      list([
+        ...new Set(
+          stops.filter(({ placeId }) => placeId !== plan.rule.baseId).map(({ placeId }) => placeName(plan, placeId)),
+        ),
+      ]),
+  }
+}

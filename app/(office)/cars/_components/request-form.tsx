@@ -1,0 +1,161 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { type ReactNode, useState } from "react"
+import { PersonPicker } from "@/components/directory/person-picker"
+import { ActionForm } from "@/components/ui/action-form"
+import { Button, type ButtonSize, type ButtonTone } from "@/components/ui/button"
+import { Dialog } from "@/components/ui/dialog"
+import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import type { RequestChoices } from "@/lib/cars/queries/choices"
+import type { GivenRequest } from "@/lib/cars/rules/form"
+import { REQUEST_SHAPES } from "@/lib/cars/schema/request"
+import { submitCarRequestAction } from "../actions"
+import { useDone } from "./use-done"
+
+type Props = {
+  given: GivenRequest
+  choices: RequestChoices
+  /** The name of the payer in `given`, for one whom the form does not offer. */
+  payerName?: string
+  onDone?: () => void
+  children?: ReactNode
+}
+
+function PayerField({ given, choices, payerName }: Props) {
+  const t = useTranslations("cars.request")
+  const units = choices.units.map(({ id, name }) => ({ id: `unit:${id}`, name }))
+  const events = choices.events.map(({ id, name }) => ({ id: `event:${id}`, name }))
+  const people = given.riders.slice(1).map(({ personId, name }) => ({ id: `person:${personId}`, name }))
+  const payer = given.payer ?? "rider"
+  const isOffered = ["", "rider", ...[...units, ...events, ...people].map(({ id }) => id)].includes(payer)
+  return (
+    <SelectField name="payer" label={t("payer")} defaultValue={payer}>
+      <option value="rider">{t("payerRider")}</option>
+      {namedOptions(people)}
+      <option value="">{t("payerOffice")}</option>
+      {isOffered ? null : <option value={payer}>{payerName}</option>}
+      {events.length > 0 ? <optgroup label={t("payerEvents")}>{namedOptions(events)}</optgroup> : null}
+      {units.length > 0 ? <optgroup label={t("payerUnits")}>{namedOptions(units)}</optgroup> : null}
+    </SelectField>
+  )
+}
+
+/** The form of a request for a car. Afterwards the board of its day is shown. */
+export function RequestForm(props: Props) {
+  const { given, choices, onDone, children } = props
+  const t = useTranslations("cars")
+  const router = useRouter()
+  const done = useDone()
+  const [shape, setShape] = useState<string>(given.shape ?? "ONE_WAY")
+  const [toId, setToId] = useState(given.toId ?? "")
+  // Another tab may change the request while this form is open.
+  const [{ requestId, revision, origin, meetingId }] = useState(given)
+  const hidden = [given.fromId, given.toId].filter((id) => id && !choices.places.some((place) => place.id === id))
+  const places = [...choices.places, ...hidden.map((id = "") => ({ id, name: t("places.home") }))]
+  return (
+    <ActionForm
+      action={submitCarRequestAction}
+      fixed={{ requestId, revision, origin, meetingId }}
+      submit={t(requestId ? "save" : "request.submit")}
+      onDone={({ day, toCall }) => {
+        done(t(requestId ? "saved" : "request.submitted"), toCall)
+        onDone?.()
+        router.push(`/cars?day=${day}`)
+      }}
+    >
+      {children}
+      <PersonPicker
+        name="riderIds"
+        source="/cars/people"
+        label={t("request.riders")}
+        given={given.riders.map((rider) => ({ ...rider, unit: "", post: "" }))}
+      />
+      <FieldGroup least={180}>
+        <SelectField
+          name="fromId"
+          label={t("request.from")}
+          defaultValue={given.fromId || (choices.baseId ?? "")}
+          required
+        >
+          {namedOptions(places)}
+        </SelectField>
+        <SelectField name="toId" label={t("request.to")} value={toId} onChange={({ target }) => setToId(target.value)}>
+          <option value="">{t("request.otherPlace")}</option>
+          {namedOptions(places)}
+        </SelectField>
+        {toId === "" ? (
+          <TextField name="toName" label={t("request.toName")} defaultValue={given.toName} maxLength={60} required />
+        ) : null}
+      </FieldGroup>
+      <FieldGroup least={180}>
+        <TextField type="date" name="day" label={t("request.day")} defaultValue={given.day} required />
+        <TextField type="time" name="time" label={t("request.time")} defaultValue={given.time} required />
+        <SelectField name="timeIs" label={t("request.timeIs")} defaultValue={given.timeIs}>
+          {optionsFor(["leave", "arrive"], (timeIs) => t(`request.${timeIs}`))}
+        </SelectField>
+        <SelectField
+          name="shape"
+          label={t("request.shape")}
+          value={shape}
+          onChange={({ target }) => setShape(target.value)}
+        >
+          {optionsFor(REQUEST_SHAPES, (kind) => t(`shapes.${kind}`))}
+        </SelectField>
+        {shape === "ONE_WAY" ? null : (
+          <>
+            <TextField
+              type="time"
+              name="backTime"
+              label={t("request.backTime")}
+              defaultValue={given.backTime}
+              required
+            />
+            <TextField type="date" name="backDay" label={t("request.backDay")} defaultValue={given.backDay} />
+          </>
+        )}
+      </FieldGroup>
+      <FieldGroup least={180}>
+        <TextField name="purpose" label={t("request.purpose")} defaultValue={given.purpose} maxLength={100} />
+        <PayerField {...props} />
+        <TextField name="groupName" label={t("request.groupName")} defaultValue={given.groupName} maxLength={40} />
+        <TextField
+          type="number"
+          name="groupCount"
+          label={t("request.groupCount")}
+          defaultValue={given.groupCount || ""}
+          min={0}
+          max={500}
+        />
+        <TextField name="contact" label={t("request.contact")} defaultValue={given.contact} maxLength={60} />
+        <TextField
+          name="holidayReason"
+          label={t("request.holidayReason")}
+          defaultValue={given.holidayReason}
+          maxLength={100}
+        />
+      </FieldGroup>
+      <CheckField name="alone" label={t("request.alone")} defaultChecked={given.alone} />
+    </ActionForm>
+  )
+}
+
+type Opener = { label: string; about?: string; tone?: ButtonTone; size?: ButtonSize }
+
+/** A button that opens the form of a request. */
+export function RequestDialog({ label, about, tone, size, ...form }: Props & Opener) {
+  const [open, setOpen] = useState(false)
+  const title = about ? `${label} · ${about}` : label
+  return (
+    <>
+      <Button tone={tone} size={size} aria-label={about && title} onClick={() => setOpen(true)}>
+        {label}
+      </Button>
+      <Dialog wide open={open} onClose={() => setOpen(false)} title={title}>
+        <RequestForm {...form} onDone={() => setOpen(false)} />
+      </Dialog>
+    </>
+  )
+}

@@ -1,0 +1,28 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { KeepFresh } from "@/components/ui/keep-fresh"
+import { pricesOf } from "@/lib/car-accounts/queries/prices"
+import { boardFor } from "@/lib/cars/queries/board"
+import { calendarDay } from "@/lib/events/schema"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { DispatchBoard } from "./_board/board"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("cars"))("title") }
+}
+
+const askedDay = calendarDay.refine((day) => /^2[01]/.test(day)).catch("")
+
+export default async function CarsPage({ searchParams }: { searchParams: Promise<{ day?: string | string[] }> }) {
+  const actor = await requireActor()
+  const t = await getTranslations("cars")
+  const board =
+    (await boardFor(actor, askedDay.parse((await searchParams).day), clock.now(), t("places.home"))) ?? notFound()
+  return (
+    <>
+      <KeepFresh seconds={30} />
+      <DispatchBoard key={board.day} board={board} prices={board.mayDispatch ? await pricesOf() : []} />
+    </>
+  )
+}

@@ -1,0 +1,154 @@
+import { useTranslations } from "next-intl"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import type { placesDesk } from "@/lib/cars/queries/desk"
+import { APPROVALS, type Drive } from "@/lib/cars/schema/fleet"
+import { enumerated } from "@/lib/kernel/listed"
+import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
+
+export type Desk = NonNullable<Awaited<ReturnType<typeof placesDesk>>>
+
+function DriveFields({ drive, legend, required }: { drive?: Drive; legend?: string; required?: boolean }) {
+  const t = useTranslations("cars.places")
+  return (
+    <FieldGroup least={200} legend={legend}>
+      <TextField
+        type="number"
+        name="minutes"
+        label={t("minutes")}
+        defaultValue={drive?.minutes}
+        min={1}
+        max={1440}
+        required={required}
+      />
+      <TextField
+        type="number"
+        name="kilometres"
+        label={t("kilometres")}
+        defaultValue={drive && drive.metres / 1000}
+        min={0}
+        max={3000}
+        step="any"
+        required={required}
+      />
+    </FieldGroup>
+  )
+}
+
+/** While the office has no base, the place that is added is its base. */
+export function PlaceDialog({ desk, place, drive }: { desk: Desk; place?: Desk["places"][number]; drive?: Drive }) {
+  const t = useTranslations("cars")
+  const base = desk.places.find(({ id }) => id === desk.rule.baseId)
+  return (
+    <FormDialog
+      label={t(place ? "edit" : base ? "places.add" : "places.addBase")}
+      about={place?.name}
+      size="sm"
+      tone={base || place ? "plain" : "primary"}
+      submit={t("save")}
+      done={t("saved")}
+      action={savePlaceAction}
+      fixed={{ placeId: place?.id ?? "", isBase: !base && !place }}
+    >
+      <TextField name="name" label={t("places.name")} defaultValue={place?.name} required maxLength={60} />
+      {base && base !== place ? <DriveFields drive={drive} legend={t("places.fromBase", { base: base.name })} /> : null}
+      <TextField
+        name="otherNames"
+        data-lines
+        label={t("places.otherNames")}
+        hint={t("places.otherNamesHint")}
+        defaultValue={enumerated(place?.otherNames ?? [])}
+      />
+      <TextField name="address" label={t("places.address")} defaultValue={place?.address} maxLength={200} />
+      <SelectField
+        name="venueId"
+        label={t("places.venue")}
+        hint={t("places.venueHint")}
+        defaultValue={place?.venueId ?? ""}
+      >
+        <option value="">{t("places.noVenue")}</option>
+        {namedOptions(desk.venues)}
+      </SelectField>
+      <CheckField name="far" label={t("places.far")} defaultChecked={place?.far} />
+      <CheckField name="home" label={t("places.isHome")} defaultChecked={place?.home} />
+    </FormDialog>
+  )
+}
+
+export function DistanceDialog({
+  desk,
+  distance,
+  about,
+}: {
+  desk: Desk
+  distance?: Desk["distances"][number]
+  about?: string
+}) {
+  const t = useTranslations("cars")
+  return (
+    <FormDialog
+      label={t(distance ? "edit" : "places.addDistance")}
+      about={about}
+      size="sm"
+      submit={t("save")}
+      done={t("saved")}
+      action={saveDistanceAction}
+      fixed={distance ? { fromId: distance.fromId, toId: distance.toId } : {}}
+    >
+      {distance ? null : (
+        <FieldGroup least={200}>
+          <SelectField name="fromId" label={t("request.from")}>
+            {namedOptions(desk.places)}
+          </SelectField>
+          <SelectField name="toId" label={t("request.to")}>
+            {namedOptions(desk.places)}
+          </SelectField>
+        </FieldGroup>
+      )}
+      <DriveFields drive={distance} required />
+    </FormDialog>
+  )
+}
+
+export function RuleDialog({ desk: { rule, accounts, places } }: { desk: Desk }) {
+  const t = useTranslations("cars")
+  return (
+    <FormDialog
+      label={t("edit")}
+      about={t("rule.title")}
+      size="sm"
+      submit={t("save")}
+      done={t("saved")}
+      action={saveCarRuleAction}
+      fixed={{}}
+    >
+      <FieldGroup least={200}>
+        {(["dispatcherId", "approverId"] as const).map((role) => (
+          <SelectField key={role} name={role} label={t(`rule.${role}`)} defaultValue={rule[role] ?? ""}>
+            <option value="">{t("rule.administrators")}</option>
+            {namedOptions(accounts)}
+          </SelectField>
+        ))}
+        <SelectField name="approval" label={t("rule.approval")} defaultValue={rule.approval}>
+          {optionsFor(APPROVALS, (approval) => t(`rule.approvals.${approval}`))}
+        </SelectField>
+        <SelectField name="baseId" label={t("rule.baseId")} defaultValue={rule.baseId ?? ""}>
+          {rule.baseId ? null : <option value="">{t("rule.noBase")}</option>}
+          {namedOptions(places.filter(({ id, home }) => !home || id === rule.baseId))}
+        </SelectField>
+        {(["earlyMinutes", "lateMinutes", "detourMinutes"] as const).map((name) => (
+          <TextField
+            key={name}
+            type="number"
+            name={name}
+            label={t(`rule.${name}`)}
+            defaultValue={rule[name]}
+            min={0}
+            required
+          />
+        ))}
+      </FieldGroup>
+    </FormDialog>
+  )
+}

@@ -1,0 +1,149 @@
+import { notFound } from "next/navigation"
+import { getLocale, getTranslations } from "next-intl/server"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { PageHead } from "@/components/ui/page-head"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { placesDesk } from "@/lib/cars/queries/desk"
+import { listed } from "@/lib/kernel/listed"
+import { requireActor } from "@/lib/platform/auth"
+import { removeDistanceAction, removePlaceAction } from "../actions"
+import { type Desk, DistanceDialog, PlaceDialog, RuleDialog } from "./dialogs"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("cars"))("tabs.places") }
+}
+
+const BUTTONS = "flex flex-wrap gap-1.5"
+
+async function Rule({ desk }: { desk: Desk }) {
+  const t = await getTranslations("cars.rule")
+  const { rule } = desk
+  const accountOf = (userId: string | null): string =>
+    desk.accounts.find(({ id }) => id === userId)?.name ?? t("administrators")
+  const facts = [
+    [t("dispatcherId"), accountOf(rule.dispatcherId)],
+    [t("approverId"), accountOf(rule.approverId)],
+    [t("approval"), t(`approvals.${rule.approval}`)],
+    [t("baseId"), desk.places.find(({ id }) => id === rule.baseId)?.name ?? t("noBase")],
+    ...(["earlyMinutes", "lateMinutes", "detourMinutes"] as const).map((name) => [t(name), String(rule[name])]),
+  ]
+  return (
+    <Panel padded title={t("title")} aside={t("lead")} actions={desk.maySetRule ? <RuleDialog desk={desk} /> : null}>
+      <dl className="m-0 flex flex-wrap gap-x-8 gap-y-2">
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            <dt className="text-ink-2 text-sm">{name}</dt>
+            <dd className="m-0 font-medium">{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </Panel>
+  )
+}
+
+async function Places({ desk }: { desk: Desk }) {
+  const t = await getTranslations("cars")
+  const locale = await getLocale()
+  const { rule, mayEdit, distances } = desk
+  const columns = (["name", "drive", "otherNames", "address"] as const).map((key) => t(`places.${key}`))
+  return (
+    <Panel title={t("places.title")} actions={mayEdit ? <PlaceDialog desk={desk} /> : null}>
+      <PlainTable
+        label={t("places.title")}
+        columns={mayEdit ? [...columns, t("actions")] : columns}
+        empty={t("places.none")}
+        rows={desk.places.map((place) => {
+          const drive = distances.find(({ fromId, toId }) => fromId === rule.baseId && toId === place.id)
+          const isLost = place.id !== rule.baseId && !distances.some(({ toId }) => toId === place.id)
+          return {
+            key: place.id,
+            cells: [
+              <span key="name">
+                <b>{place.name}</b> {place.id === rule.baseId ? <Badge tone="blue">{t("rule.baseId")}</Badge> : null}
+                {place.far ? <Badge>{t("places.far")}</Badge> : null}
+                {place.home ? <Badge>{t("places.home")}</Badge> : null}
+              </span>,
+              isLost ? (
+                <Badge key="drive" mark tone="amber">
+                  {t("places.noDrive")}
+                </Badge>
+              ) : (
+                drive && t("drive", { minutes: drive.minutes, kilometres: drive.metres / 1000 })
+              ),
+              listed(place.otherNames, locale),
+              place.address,
+              <div key="buttons" className={BUTTONS}>
+                <PlaceDialog desk={desk} place={place} drive={drive} />
+                <FormDialog
+                  label={t("remove")}
+                  about={place.name}
+                  size="sm"
+                  lead={t("places.removeLead")}
+                  submit={t("remove")}
+                  action={removePlaceAction}
+                  fixed={{ placeId: place.id }}
+                />
+              </div>,
+            ],
+          }
+        })}
+      />
+    </Panel>
+  )
+}
+
+async function Distances({ desk }: { desk: Desk }) {
+  const t = await getTranslations("cars")
+  const names = new Map(desk.places.map(({ id, name }) => [id, name]))
+  const between = desk.distances.filter(
+    ({ fromId, toId }) => fromId < toId && ![fromId, toId].includes(desk.rule.baseId ?? ""),
+  )
+  const columns = [t("places.between"), t("places.distance")]
+  return (
+    <Panel
+      title={t("places.distances")}
+      aside={t("places.distancesLead")}
+      actions={desk.mayEdit ? <DistanceDialog desk={desk} /> : null}
+    >
+      <PlainTable
+        label={t("places.distances")}
+        columns={desk.mayEdit ? [...columns, t("actions")] : columns}
+        empty={t("places.noDistances")}
+        rows={between.map((distance) => {
+          const { fromId, toId, minutes, metres } = distance
+          const about = `${names.get(fromId)} – ${names.get(toId)}`
+          const buttons = (
+            <div key="buttons" className={BUTTONS}>
+              <DistanceDialog desk={desk} distance={distance} about={about} />
+              <ActionButton
+                label={t("remove")}
+                about={about}
+                size="sm"
+                action={removeDistanceAction}
+                input={{ fromId, toId }}
+              />
+            </div>
+          )
+          return { key: about, cells: [about, t("drive", { minutes, kilometres: metres / 1000 }), buttons] }
+        })}
+      />
+    </Panel>
+  )
+}
+
+export default async function PlacesPage() {
+  const desk = (await placesDesk(await requireActor())) ?? notFound()
+  const t = await getTranslations("cars")
+  return (
+    <>
+      <PageHead title={t("tabs.places")} lead={t(desk.mayEdit ? "places.lead" : "readOnly")} />
+      <div className="flex flex-col gap-4">
+        <Rule desk={desk} />
+        <Places desk={desk} />
+        {desk.places.length > 2 ? <Distances desk={desk} /> : null}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,23 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { personOfDelegate } from "@/lib/cars/queries/own"
+import { route } from "@/lib/platform/route"
+import { gonePage } from "../document"
+import type { LinkContext } from "../sub-page"
+import { CARS_DOOR, type CarsReader, carsPage, takeCarsForm } from "./cars-page"
+
+async function readerOf({ params }: LinkContext): Promise<CarsReader | null> {
+  const { link } = await params
+  const delegate = await delegateByToken(link)
+  return delegate && { rider: { ...delegate, personId: await personOfDelegate(delegate) }, home: `/p/${link}` }
+}
+
+/** The rides of whoever has this personal link. */
+export const GET = route({}, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? carsPage(reader, new URL(request.url).searchParams.get("said")) : gonePage()
+})
+
+export const POST = route(CARS_DOOR, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? takeCarsForm(reader, request) : gonePage()
+})
