@@ -89,6 +89,8 @@ export const OFFICE_PAGES = {
   venues: { entry: "rooms", path: "/venues" },
   directory: { entry: "directory", path: "/directory", office: true },
   cars: { entry: "cars", path: "/cars", office: true },
+  carRegister: { entry: "cars", path: "/cars/register", office: true },
+  carAllowances: { entry: "cars", path: "/cars/allowances", office: true },
   carFleet: { entry: "cars", path: "/cars/fleet", office: true },
   carPlaces: { entry: "cars", path: "/cars/places", office: true },
   officeDuty: { entry: "duty", path: "/duty", office: true },

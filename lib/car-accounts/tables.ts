@@ -11,7 +11,7 @@ export const carAccountsTables = {
   ),
   TripRecord: localTable(
     { tripId: of("Trip"), answer: prose() },
-    { belongsTo, key: ["tripId"], internal: "outAt inAt outKm inKm statedMetres extraFen answeredFor" },
+    { belongsTo, key: ["tripId"], internal: "outAt inAt outKm inKm statedMetres statedFen extraFen answeredFor" },
   ),
   TripCorrection: localTable(
     { id, tripId: of("Trip"), reason: prose(), changes: prose(z.unknown()), byName: prose() },

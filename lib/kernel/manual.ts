@@ -28,6 +28,8 @@ export const MANUAL_PAGES = [
   "meals",
   "duty",
   "cars",
+  "car-register",
+  "car-allowances",
   "veterans",
   "rounds",
   "undo",

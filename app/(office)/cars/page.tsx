@@ -7,6 +7,7 @@ import { calendarDay } from "@/lib/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { DispatchBoard } from "./_board/board"
+import { AllowancePanel } from "./_components/allowance-panel"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("cars"))("title") }
@@ -22,7 +23,9 @@ export default async function CarsPage({ searchParams }: { searchParams: Promise
   return (
     <>
       <KeepFresh seconds={30} />
-      <DispatchBoard key={board.day} board={board} prices={board.mayDispatch ? await pricesOf() : []} />
+      <DispatchBoard key={board.day} board={board} prices={board.mayDispatch ? await pricesOf() : []}>
+        <AllowancePanel actor={actor} />
+      </DispatchBoard>
     </>
   )
 }

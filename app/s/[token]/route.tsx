@@ -9,6 +9,7 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownRounds } from "@/lib/veterans/queries/own"
+import { ownCarCards } from "./own-car-cards"
 import { OwnRoundCards } from "./own-rounds"
 
 type LinkedEvent = Awaited<ReturnType<typeof eventsOfLink>>[number]
@@ -53,6 +54,7 @@ async function standingPage(token: string): Promise<Response> {
           {wordsFor(locale, "duty")("mine")}
         </a>
       ) : null}
+      {await ownCarCards(token, link, locale)}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
       {hasCars ? (
         <a href={`/s/${token}/cars`} className={`${CARD} font-semibold text-blue`}>

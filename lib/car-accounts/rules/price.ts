@@ -1,5 +1,8 @@
 import { sharesOf } from "@/lib/kernel/money"
 
+/** The highest price of a trip or of an hour's waiting, and the highest tolls (fen). */
+export const MOST_PRICE_FEN = 2_000_000
+
 /** One line of the price list. `kind` "" holds for vehicles without a line of their own; `waitFen` is for an hour. */
 export type Price = {
   readonly id: string

@@ -7,6 +7,7 @@ import { sessionStart } from "./days"
 import { DEMO_TITLE, loadSession } from "./load-session"
 import { must } from "./must"
 import type { DemoOffice } from "./office"
+import { carAccounts } from "./parts/car-accounts"
 import { cars } from "./parts/cars"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
@@ -31,6 +32,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   thisWeek,
   officeDuty,
   cars,
+  carAccounts,
   veterans,
 ]
 

@@ -41,17 +41,27 @@ async function openHolder(
   return accept({ kind: "unit", id, title: name })
 }
 
+type HolderSubject = { kind: string; id: string; title: string }
+
+/** `issueStandingLink` in the caller's transaction, who has checked the right. `subject` names the holder, with a unit's id. */
+export async function giveStandingLink(
+  tx: Tx,
+  actor: Actor,
+  { holder, subject }: { holder: LinkHolder; subject: HolderSubject },
+  now: Date,
+): Promise<Outcome<null>> {
+  await takeTurn(tx)
+  if ((await tx.standingLink.count({ where: linksOf(holder) })) > 0) return accept(null)
+  await tx.standingLink.create({ data: newLink(actor, "personId" in holder ? holder : { unitId: subject.id }, now) })
+  await writeAudit(tx, actor, { action: "directory.link_issue", subject })
+  return accept(null)
+}
+
 /** Gives a person or a unit a standing link, unless they have one. */
 export const issueStandingLink = (actor: Actor, holder: LinkHolder, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const opened = await openHolder(tx, actor, holder)
-    if (!opened.ok) return opened
-    if ((await tx.standingLink.count({ where: linksOf(holder) })) > 0) return accept(null)
-    await tx.standingLink.create({
-      data: newLink(actor, "personId" in holder ? holder : { unitId: opened.value.id }, now),
-    })
-    await writeAudit(tx, actor, { action: "directory.link_issue", subject: opened.value })
-    return accept(null)
+    return opened.ok ? giveStandingLink(tx, actor, { holder, subject: opened.value }, now) : opened
   })
 
 /** Gives every member of a body who has none a standing link. Returns how many were made. */
@@ -78,6 +88,25 @@ export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof on
     return accept({ count: links.length })
   })
 
+/** `revokeStandingLink` in the caller's transaction, who has checked the right. */
+export async function endStandingLinks(
+  tx: Tx,
+  actor: Actor,
+  { holder, subject }: { holder: LinkHolder; subject: HolderSubject },
+  now: Date,
+): Promise<Outcome<null>> {
+  await takeTurn(tx)
+  const links = await tx.standingLink.findMany({ where: linksOf(holder) })
+  if (links.length === 0) return accept(null)
+  const whole = "personId" in holder && (await answersFor(actor, [holder.personId], tx))
+  if (!whole && !links.every((link) => mayKnowAddress(actor, link))) return refuse({ code: "standing_link_of_another" })
+  const ids = { in: links.map(({ id }) => id) }
+  await tx.standingLink.updateMany({ where: { id: ids }, data: { revokedAt: now } })
+  await tx.personalLink.updateMany({ where: { standingLinkId: ids, revokedAt: null }, data: { revokedAt: now } })
+  await writeAudit(tx, actor, { action: "directory.link_revoke", subject })
+  return accept(null)
+}
+
 /**
  * Revokes a holder's standing links, and the addresses to which they have led. The links of the events themselves, such as those on
  * printed slips, stay. Refuses `standing_link_of_another` unless the actor made the link or answers for the whole person.
@@ -86,16 +115,7 @@ export const revokeStandingLink = (actor: Actor, holder: LinkHolder, now: Date) 
   inTransaction<Outcome<null>>(async (tx) => {
     const opened = await openHolder(tx, actor, holder)
     if (!opened.ok) return opened
-    const links = await tx.standingLink.findMany({ where: linksOf(holder) })
-    if (links.length === 0) return accept(null)
-    const whole = "personId" in holder && (await answersFor(actor, [holder.personId], tx))
-    if (!whole && !links.every((link) => mayKnowAddress(actor, link)))
-      return refuse({ code: "standing_link_of_another" })
-    const ids = { in: links.map(({ id }) => id) }
-    await tx.standingLink.updateMany({ where: { id: ids }, data: { revokedAt: now } })
-    await tx.personalLink.updateMany({ where: { standingLinkId: ids, revokedAt: null }, data: { revokedAt: now } })
-    await writeAudit(tx, actor, { action: "directory.link_revoke", subject: opened.value })
-    return accept(null)
+    return endStandingLinks(tx, actor, { holder, subject: opened.value }, now)
   })
 
 /** The path of the personal page to which a standing link leads in an event. Null when it leads to none there. */

@@ -19,6 +19,7 @@ CREATE TABLE "TripRecord" (
     "outKm" INTEGER,
     "inKm" INTEGER,
     "statedMetres" INTEGER,
+    "statedFen" INTEGER,
     "extraFen" INTEGER NOT NULL DEFAULT 0,
     "answer" TEXT NOT NULL DEFAULT '',
     "answeredFor" TEXT NOT NULL DEFAULT '',
@@ -88,9 +89,6 @@ CREATE TABLE "CarExpense" (
 CREATE UNIQUE INDEX "CarPrice_validFrom_kind_hired_key" ON "CarPrice"("validFrom", "kind", "hired");
 
 -- CreateIndex
-CREATE INDEX "TripRecord_outAt_idx" ON "TripRecord"("outAt");
-
--- CreateIndex
 CREATE INDEX "TripCorrection_tripId_idx" ON "TripCorrection"("tripId");
 
 -- CreateIndex
@@ -150,7 +148,7 @@ ALTER TABLE "CarExpense" ADD CONSTRAINT "CarExpense_amounts" CHECK (fen > 0 AND 
 
 -- A finished trip has either both readings or a stated distance.
 ALTER TABLE "TripRecord" ADD CONSTRAINT "TripRecord_readings" CHECK (
-  "outKm" >= 0 AND "inKm" >= "outKm" AND "statedMetres" >= 0 AND "extraFen" >= 0 AND "inAt" >= "outAt"
+  "outKm" >= 0 AND "inKm" >= "outKm" AND "statedMetres" >= 0 AND "statedFen" >= 0 AND "extraFen" >= 0 AND "inAt" >= "outAt"
   AND ("outKm" IS NULL) = ("statedMetres" IS NOT NULL)
   AND ("inKm" IS NULL OR "outKm" IS NOT NULL)
   AND ("inAt" IS NULL) = ("inKm" IS NULL AND "statedMetres" IS NULL));
@@ -185,7 +183,7 @@ BEGIN
   RETURN coalesce(NEW, OLD);
 END $$;
 CREATE TRIGGER guard_finished BEFORE DELETE OR UPDATE ON "TripStop" FOR EACH ROW EXECUTE FUNCTION guard_part_of_finished_trip();
-CREATE TRIGGER guard_finished BEFORE DELETE OR UPDATE OF "tripId", "outAt", "inAt", "outKm", "inKm", "statedMetres", "extraFen"
+CREATE TRIGGER guard_finished BEFORE DELETE OR UPDATE OF "tripId", "outAt", "inAt", "outKm", "inKm", "statedMetres", "statedFen", "extraFen"
   ON "TripRecord" FOR EACH ROW EXECUTE FUNCTION guard_part_of_finished_trip();
 
 -- Names and payers may still change, because persons are erased and merged.

@@ -4,6 +4,7 @@ import { registersFor } from "@/lib/attendance/queries/desk"
 import { appointmentsFor, closuresFor } from "@/lib/bookings/queries/appointments"
 import { pendingApprovals } from "@/lib/bookings/queries/approvals"
 import { roomsWeek } from "@/lib/bookings/queries/week"
+import { statementsFor } from "@/lib/car-accounts/queries/allowances"
 import { loadLivingDemo } from "@/lib/cli/demo/living"
 import { must } from "@/lib/cli/demo/must"
 import { bodyIdOf } from "@/lib/cli/demo/office"
@@ -81,6 +82,7 @@ test("the office's pages have something to show", async () => {
     units: (await unitsPage(actor, directoryView.parse({})))?.rows.filter(({ shortName }) => shortName !== ""),
     attendance: across?.meetings,
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
+    statements: (await statementsFor(actor, {}, now))?.statements,
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     closedRounds: (await roundsPage(actor, 1, now))?.rows.filter(({ round }) => round.closed),

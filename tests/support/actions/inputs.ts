@@ -1,5 +1,6 @@
 import { accountInputs } from "./inputs-accounts"
 import { busAndMealInputs } from "./inputs-buses"
+import { carAccountInputs } from "./inputs-car-accounts"
 import { carInputs } from "./inputs-cars"
 import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
@@ -53,6 +54,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...readinessInputs,
   ...startInputs,
   ...busAndMealInputs,
+  ...carAccountInputs,
   ...commandInputs,
   ...coverageInputs,
   ...noticeInputs,

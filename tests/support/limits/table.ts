@@ -2,6 +2,9 @@ import { UPLOAD_MB } from "@/components/ui/upload-limit"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/accounts/rules/throttle"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/bookings/schema"
 import { MOST_BUS_SEATS, MOST_BUSES } from "@/lib/buses/schema/asks"
+import { MOST_IMPORTED_ROWS } from "@/lib/car-accounts/rules/import/fields"
+import { MOST_ODOMETER, MOST_TRIP_KM } from "@/lib/car-accounts/rules/readings"
+import { MOST_AMOUNT_FEN, MOST_PRICES } from "@/lib/car-accounts/schema/money"
 import { MOST_PLACES, MOST_SEATS, MOST_VEHICLES } from "@/lib/cars/schema/fleet"
 import { MOST_DAYS_AHEAD, MOST_DAYS_AWAY, MOST_OWN_REQUESTS, MOST_RIDERS } from "@/lib/cars/schema/request"
 import { MOST_STOPS, MOST_TRIPS_AT_ONCE } from "@/lib/cars/schema/trip"
@@ -162,6 +165,9 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       input: "The handbook",
       rows: n`${MOST_HANDBOOK_NOTES} characters of notes; the last ${KEPT_PRINTS} prints of an edition`,
     },
+    { input: "A list of cars, places or trips", rows: n`${MOST_IMPORTED_ROWS} rows in a file` },
+    { input: "Odometer readings", rows: n`up to ${MOST_ODOMETER}, and ${MOST_TRIP_KM} km in one trip` },
+    { input: "Car accounts", rows: n`${MOST_PRICES} prices; ${MOST_AMOUNT_FEN / 100} yuan in one entry` },
     { input: "Contingency plans", rows: n`${MOST_PLANS}, with ${MOST_NOTES} comments each` },
     { input: "A duty roster", rows: n`${MOST_SHIFTS} shifts; in the office's roster, only those to come count` },
     { input: "The fleet", rows: n`${MOST_VEHICLES} vehicles of up to ${MOST_SEATS} seats, ${MOST_PLACES} places` },

@@ -32,6 +32,11 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
   "POST /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
   "GET /veterans/paper": { stranger: 401, search: "?paper=roll&format=xlsx" },
+  "GET /s/[token]/allowance": { stranger: 404, params: { token: link } },
+  "GET /s/[token]/driver": { stranger: 404, params: { token: link } },
+  "POST /s/[token]/driver": { stranger: 404, params: { token: link } },
+  "GET /cars/export": { stranger: 401, search: "?list=register" },
+  "GET /cars/slips": { stranger: 401, search: "?day=2027-01-12" },
   "GET /s/[token]/calendar.ics": { stranger: 404, params: { token: link } },
   "GET /events/[eventId]/schedule/export/[format]": {
     stranger: 401,

@@ -13,6 +13,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { ListLinks } from "../_components/list-links"
 import { endOutageAction, removeDriverAction, removeVehicleAction } from "../actions"
 import { DriverDialog, VehicleDialog } from "./dialogs"
 
@@ -160,7 +161,11 @@ export default async function FleetPage() {
   const t = await getTranslations("cars")
   return (
     <>
-      <PageHead title={t("tabs.fleet")} lead={t(desk.mayEdit ? "fleet.lead" : "readOnly")} />
+      <PageHead
+        title={t("tabs.fleet")}
+        lead={t(desk.mayEdit ? "fleet.lead" : "readOnly")}
+        actions={desk.mayEdit && <ListLinks list="vehicles" />}
+      />
       <div className="flex flex-col gap-4">
         {desk.outages.length > 0 ? <Outages desk={desk} /> : null}
         <Vehicles desk={desk} />

@@ -8,6 +8,7 @@ import { PlainTable } from "@/components/ui/plain-table"
 import { placesDesk } from "@/lib/cars/queries/desk"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
+import { ListLinks } from "../_components/list-links"
 import { removeDistanceAction, removePlaceAction } from "../actions"
 import { type Desk, DistanceDialog, PlaceDialog, RuleDialog } from "./dialogs"
 
@@ -138,7 +139,11 @@ export default async function PlacesPage() {
   const t = await getTranslations("cars")
   return (
     <>
-      <PageHead title={t("tabs.places")} lead={t(desk.mayEdit ? "places.lead" : "readOnly")} />
+      <PageHead
+        title={t("tabs.places")}
+        lead={t(desk.mayEdit ? "places.lead" : "readOnly")}
+        actions={desk.mayEdit && <ListLinks list="places" />}
+      />
       <div className="flex flex-col gap-4">
         <Rule desk={desk} />
         <Places desk={desk} />

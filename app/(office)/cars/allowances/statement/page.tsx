@@ -1,0 +1,200 @@
+import { getTranslations } from "next-intl/server"
+import { z } from "zod"
+import { FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { SelectField, TextField } from "@/components/ui/field"
+import { GetForm } from "@/components/ui/get-form"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { type Statements, statementsFor } from "@/lib/car-accounts/queries/allowances"
+import { payersFor } from "@/lib/car-accounts/queries/payers"
+import type { Statement } from "@/lib/car-accounts/rules/allowance"
+import { monthInput, type NamedPayer, payerKey } from "@/lib/car-accounts/schema/money"
+import { statementLines } from "@/lib/car-accounts/templates/accounts"
+import { monthText, payerName } from "@/lib/car-accounts/templates/words"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import {
+  AccountFrame,
+  accountWords,
+  ExportLinks,
+  Figure,
+  NotKeeper,
+  Pair,
+  PayerSelect,
+  type SearchParams,
+} from "../../_components/account-parts"
+import { addCarEntryAction, reverseCarEntryAction } from "../../register/actions"
+
+const PATH = "/cars/allowances/statement"
+const statementView = z.object({ month: monthInput.optional().catch(undefined), payer: z.string().max(80).catch("") })
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("carAccounts"))("statement.title") }
+}
+
+async function Summary({ shown: { statements, month } }: { shown: Statements }) {
+  const { t, yuan } = await accountWords()
+  const figure = (column: "opening" | "added" | "spent" | "closing", fen: number) => (
+    <Figure key={column} label={t(`columns.${column}`)}>
+      {yuan(fen)}
+    </Figure>
+  )
+  const rows = statements.map(({ payer, hasAllowance, opening, granted, used, closing }) => ({
+    key: payerKey(payer),
+    cells: [
+      <Link key="name" href={`${PATH}?month=${month}&payer=${payerKey(payer)}`} className="font-medium text-blue">
+        {payerName(t, payer)}
+      </Link>,
+      hasAllowance && figure("opening", opening),
+      hasAllowance && figure("added", granted),
+      figure("spent", used),
+      hasAllowance && figure("closing", closing),
+    ],
+  }))
+  const total = {
+    key: "total",
+    cells: [
+      <b key="total">{t("total")}</b>,
+      "",
+      "",
+      figure(
+        "spent",
+        statements.reduce((sum, { used }) => sum + used, 0),
+      ),
+    ],
+  }
+  const columns = (["payer", "opening", "added", "spent", "closing"] as const).map((column) => t(`columns.${column}`))
+  return (
+    <PlainTable
+      label={t("statement.summary")}
+      columns={columns}
+      rows={rows.length > 1 ? [...rows, total] : rows}
+      empty={t("statement.noLines")}
+    />
+  )
+}
+
+async function Lines({ statement, trips }: { statement: Statement; trips: Statements["trips"] }) {
+  const { t, locale, yuan } = await accountWords()
+  const rows = statementLines(statement, trips, { t, locale }).map(({ entry, stands, balance, ticket, text }) => ({
+    key: entry.id,
+    cells: [
+      <span key="day" className="whitespace-nowrap">
+        {entry.day}
+      </span>,
+      entry.tripId && (
+        <Link key="trip" href={`/cars/register/${entry.tripId}`} className="whitespace-nowrap text-blue">
+          {ticket || t("register.unnumbered")}
+        </Link>
+      ),
+      <span key="text" className={stands ? undefined : "text-ink-2"}>
+        {text}
+      </span>,
+      <Figure key="amount" label={t("columns.amount")}>
+        {yuan(entry.fen)}
+      </Figure>,
+      statement.hasAllowance && (
+        <Figure key="balance" label={t("columns.balance")}>
+          {yuan(balance)}
+        </Figure>
+      ),
+      stands && (entry.kind === "TOP_UP" || entry.kind === "OTHER") && (
+        <FormDialog
+          key="reverse"
+          size="sm"
+          label={t("statement.reverse")}
+          about={entry.note}
+          lead={t("statement.reverseLead")}
+          submit={t("statement.reverse")}
+          done={t("saved")}
+          action={reverseCarEntryAction}
+          fixed={{ entryId: entry.id }}
+        />
+      ),
+    ],
+  }))
+  const columns = (["day", "ticket", "text", "amount", "balance", "change"] as const).map((column) =>
+    t(`columns.${column}`),
+  )
+  return (
+    <Panel title={t("statement.lines")} aside={payerName(t, statement.payer)}>
+      <PlainTable label={t("statement.lines")} columns={columns} rows={rows} empty={t("statement.noLines")} />
+    </Panel>
+  )
+}
+
+async function EntryDialog({
+  payers,
+  chosen,
+  day,
+}: {
+  payers: readonly NamedPayer[]
+  chosen?: NamedPayer
+  day: string
+}) {
+  const t = await getTranslations("carAccounts")
+  return (
+    <FormDialog
+      label={t("statement.add")}
+      lead={t("statement.addLead")}
+      submit={t("save")}
+      done={t("saved")}
+      action={addCarEntryAction}
+      fixed={{}}
+    >
+      <Pair>
+        <PayerSelect name="payer" label={t("columns.payer")} payers={payers} chosen={chosen} />
+        <SelectField name="kind" label={t("columns.expenseKind")}>
+          <option value="OTHER">{t("entryKinds.OTHER")}</option>
+          <option value="TOP_UP">{t("entryKinds.TOP_UP")}</option>
+        </SelectField>
+        <TextField required name="day" type="date" label={t("columns.day")} defaultValue={day} />
+        <TextField required name="fen" maxLength={30} label={t("columns.amount")} />
+      </Pair>
+      <TextField required name="note" maxLength={200} label={t("columns.text")} />
+    </FormDialog>
+  )
+}
+
+export default async function StatementPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  const { payer, ...view } = statementView.parse(await searchParams)
+  const shown = await statementsFor(actor, { ...view, payer }, clock.now())
+  if (!shown) return <NotKeeper part="statement" />
+  const { t, locale } = await accountWords()
+  const { month, today } = shown
+  const chosen = payer ? shown.statements[0] : undefined
+  const actions = (
+    <>
+      <ExportLinks ask={{ list: "statement", period: month, payer }} />
+      <EntryDialog
+        payers={await payersFor(actor)}
+        chosen={chosen?.payer}
+        day={today.startsWith(month) ? today : `${month}-01`}
+      />
+    </>
+  )
+  const bar = (
+    <>
+      <GetForm submit={t("show")} kept={payer ? { payer } : {}}>
+        <TextField name="month" type="month" label={t("month")} defaultValue={month} />
+      </GetForm>
+      {payer ? <LinkButton href={`${PATH}?month=${month}`}>{t("statement.everybody")}</LinkButton> : null}
+    </>
+  )
+  return (
+    <AccountFrame
+      part="statement"
+      lead={t("statement.lead", { month: monthText(month, locale) })}
+      actions={actions}
+      bar={bar}
+    >
+      <Panel>
+        <Summary shown={shown} />
+      </Panel>
+      {chosen ? <Lines statement={chosen} trips={shown.trips} /> : null}
+    </AccountFrame>
+  )
+}

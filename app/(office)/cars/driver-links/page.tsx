@@ -1,0 +1,78 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import QRCode from "qrcode"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { TextField } from "@/components/ui/field"
+import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { type DriverLink, driverLinksFor } from "@/lib/car-accounts/queries/links"
+import { requireActor } from "@/lib/platform/auth"
+import { baseUrl } from "@/lib/platform/base-url"
+import { clock } from "@/lib/platform/clock"
+import { AccountFrame } from "../_components/account-parts"
+import { driverLinkAction } from "../register/actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("carAccounts"))("links.title") }
+}
+
+async function LinkCard({ driver: { personId, name, link } }: { driver: DriverLink }) {
+  const t = await getTranslations("carAccounts.links")
+  const address = link?.path && link.opens ? `${baseUrl()}${link.path}/driver` : null
+  const code =
+    address && `data:image/svg+xml,${encodeURIComponent(await QRCode.toString(address, { type: "svg", margin: 2 }))}`
+  const action = link ? (
+    <FormDialog
+      size="sm"
+      tone="danger"
+      label={t("revoke")}
+      about={name}
+      lead={t("revokeLead")}
+      submit={t("revoke")}
+      done={t("revoked")}
+      action={driverLinkAction}
+      fixed={{ personId, wanted: false }}
+    />
+  ) : (
+    <ActionButton
+      size="sm"
+      label={t("issue")}
+      about={name}
+      action={driverLinkAction}
+      input={{ personId, wanted: true }}
+    />
+  )
+  return (
+    <Panel padded title={name} actions={action}>
+      {address && code ? (
+        <div className="flex flex-col gap-2">
+          <div
+            role="img"
+            aria-label={t("code", { name })}
+            className="h-40 w-40 bg-contain"
+            style={{ backgroundImage: `url("${code}")` }}
+          />
+          <TextField readOnly label={t("address", { name })} value={address} />
+        </div>
+      ) : link && !link.opens ? (
+        <Callout tone="amber">{t("closed", { name: link.createdByName })}</Callout>
+      ) : (
+        <p className="m-0 text-ink-2">{link ? t("hidden", { name: link.createdByName }) : t("none")}</p>
+      )}
+    </Panel>
+  )
+}
+
+export default async function DriverLinksPage() {
+  const drivers = (await driverLinksFor(await requireActor(), clock.now())) ?? notFound()
+  const t = await getTranslations("carAccounts.links")
+  return (
+    <AccountFrame part="register" title={t("title")} lead={t("lead")}>
+      {drivers.length === 0 ? <EmptyState title={t("empty")} /> : null}
+      <div className="grid items-start gap-4 md:grid-cols-2 xl:grid-cols-3">
+        {drivers.map((driver) => (
+          <LinkCard key={driver.personId} driver={driver} />
+        ))}
+      </div>
+    </AccountFrame>
+  )
+}

@@ -1,0 +1,69 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { z } from "zod"
+import { encodedListPreview } from "@/lib/car-accounts/queries/import"
+import { IMPORTED_LISTS } from "@/lib/car-accounts/rules/import/fields"
+import { driverLinkAsk } from "@/lib/car-accounts/schema/driver"
+import {
+  allowanceAsk,
+  entryAsk,
+  expenseAsk,
+  grantAsk,
+  oneEntryAsk,
+  oneExpenseAsk,
+  onePriceAsk,
+  priceAsk,
+  yearAsk,
+} from "@/lib/car-accounts/schema/money"
+import { answerAsk, pastTripAsk, recordAsk, withdrawAsk } from "@/lib/car-accounts/schema/register"
+import {
+  addEntry,
+  changeAllowance,
+  grantAllowances,
+  repeatAllowances,
+  reverseEntry,
+} from "@/lib/car-accounts/store/allowances"
+import { setDriverLink } from "@/lib/car-accounts/store/driver-links"
+import { deleteExpense, saveExpense } from "@/lib/car-accounts/store/expenses"
+import { importList } from "@/lib/car-accounts/store/import"
+import { enterPastTrip } from "@/lib/car-accounts/store/past-trips"
+import { deletePrice, savePrice } from "@/lib/car-accounts/store/prices"
+import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/car-accounts/store/register"
+import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
+import { importChoices } from "@/lib/sheets/import"
+
+export const recordTripAction = timedAction("car_register.record", recordAsk, recordTrip, refresh)
+export const answerDoubtsAction = timedAction("car_register.answer", answerAsk, answerDoubts, refresh)
+export const withdrawRecordAction = timedAction("car_register.withdraw", withdrawAsk, withdrawRecord, refresh)
+export const enterPastTripAction = timedAction("car_register.past", pastTripAsk, enterPastTrip, refresh)
+export const driverLinkAction = timedAction("car_register.link", driverLinkAsk, setDriverLink, refresh)
+
+export const saveCarPriceAction = timedAction("car_account.price", priceAsk, savePrice, refresh)
+export const deleteCarPriceAction = timedAction("car_account.price_delete", onePriceAsk, deletePrice, refresh)
+export const saveCarExpenseAction = timedAction("car_account.expense", expenseAsk, saveExpense, refresh)
+export const deleteCarExpenseAction = timedAction("car_account.expense_delete", oneExpenseAsk, deleteExpense, refresh)
+
+export const grantAllowancesAction = timedAction("car_account.grant", grantAsk, grantAllowances, refresh)
+export const changeAllowanceAction = timedAction("car_account.allowance", allowanceAsk, changeAllowance, refresh)
+export const repeatAllowancesAction = timedAction("car_account.repeat", yearAsk, repeatAllowances, refresh)
+export const addCarEntryAction = timedAction("car_account.entry", entryAsk, addEntry, refresh)
+export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntryAsk, reverseEntry, refresh)
+
+const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), choices: importChoices.nullable() })
+const preview = runAside("lib/car-accounts/queries/import", { encodedListPreview })
+const confirm = runAside("lib/car-accounts/store/import", { importList }, { writes: true })
+const bytesOf = async (file: File) => ({
+  name: file.name.slice(0, 200),
+  bytes: new Uint8Array(await file.arrayBuffer()),
+})
+
+export const previewCarListAction = timedAction("car_register.preview", upload, async (actor, ask, now) =>
+  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)
+export const importCarListAction = timedAction(
+  "car_register.import",
+  upload.extend({ digest: z.string().length(64) }),
+  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)

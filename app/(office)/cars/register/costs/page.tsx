@@ -1,0 +1,199 @@
+import { getTranslations } from "next-intl/server"
+import { z } from "zod"
+import { FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextField } from "@/components/ui/field"
+import { Pager } from "@/components/ui/pager"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { type VehicleAccounts, vehicleAccountsFor } from "@/lib/car-accounts/queries/vehicle-accounts"
+import type { Expense } from "@/lib/car-accounts/rules/vehicle-account"
+import { EXPENSE_KINDS } from "@/lib/car-accounts/schema/money"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import {
+  AccountFrame,
+  accountWords,
+  ExportLinks,
+  Figure,
+  FleetOptions,
+  NotKeeper,
+  Pair,
+  type SearchParams,
+  typedYuan,
+  YearTurner,
+  yearIn,
+} from "../../_components/account-parts"
+import { deleteCarExpenseAction, saveCarExpenseAction } from "../actions"
+
+const PATH = "/cars/register/costs"
+const A_PAGE = 30
+const costsView = z.object({ year: yearIn, page: z.coerce.number().int().min(1).catch(1) })
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("carAccounts"))("costs.title") }
+}
+
+async function ExpenseDialog({
+  costs: { vehicles, today },
+  expense,
+  about,
+}: {
+  costs: VehicleAccounts
+  expense?: Expense
+  about?: string
+}) {
+  const t = await getTranslations("carAccounts")
+  const opener = expense
+    ? ({ label: t("edit"), about, size: "sm" } as const)
+    : ({ label: t("costs.add"), tone: "primary" } as const)
+  return (
+    <FormDialog
+      {...opener}
+      submit={t("save")}
+      done={t("saved")}
+      action={saveCarExpenseAction}
+      fixed={{ expenseId: expense?.id ?? "" }}
+    >
+      <Pair>
+        <SelectField required name="vehicleId" label={t("columns.vehicle")} defaultValue={expense?.vehicleId}>
+          <FleetOptions of={vehicles} chosen={expense?.vehicleId} />
+        </SelectField>
+        <TextField
+          required
+          name="day"
+          type="date"
+          max={today}
+          label={t("columns.day")}
+          defaultValue={expense?.day ?? today}
+        />
+        <SelectField name="kind" label={t("columns.expenseKind")} defaultValue={expense?.kind}>
+          {EXPENSE_KINDS.map((kind) => (
+            <option key={kind} value={kind}>
+              {t(`expenseKinds.${kind}`)}
+            </option>
+          ))}
+        </SelectField>
+        <TextField
+          required
+          name="fen"
+          inputMode="decimal"
+          maxLength={30}
+          label={t("columns.amount")}
+          defaultValue={typedYuan(expense?.fen)}
+        />
+        <TextField
+          name="litres"
+          type="number"
+          step="0.001"
+          min={0}
+          label={t("columns.litres")}
+          defaultValue={(expense?.millilitres ?? 0) / 1000 || ""}
+        />
+        <TextField name="note" maxLength={200} label={t("columns.note")} defaultValue={expense?.note} />
+      </Pair>
+    </FormDialog>
+  )
+}
+
+async function AccountsTable({ costs }: { costs: VehicleAccounts }) {
+  const { t, yuan } = await accountWords()
+  const counted = (["vehicle", "trips", "km", "litres", "consumption"] as const).map((column) => t(`columns.${column}`))
+  const spent = [
+    ...EXPENSE_KINDS.map((kind) => t(`expenseKinds.${kind}`)),
+    t("columns.extra"),
+    t("columns.sum"),
+    t("columns.perKm"),
+  ]
+  const rows = costs.accounts.map((own) => ({
+    key: own.vehicle.id,
+    cells: [
+      <b key="name" className="whitespace-nowrap">
+        {own.vehicle.name}
+      </b>,
+      own.trips,
+      own.metres / 1000,
+      own.litres,
+      own.litresPer100Km ?? "",
+      ...spent.map((label, at) => {
+        const fen = [...own.byKind, own.tolls, own.total, own.fenPerKm][at]
+        return typeof fen === "number" ? (
+          <Figure key={label} label={label}>
+            {yuan(fen)}
+          </Figure>
+        ) : (
+          ""
+        )
+      }),
+    ],
+  }))
+  return (
+    <PlainTable label={t("costs.title")} columns={[...counted, ...spent]} rows={rows} empty={t("costs.noVehicles")} />
+  )
+}
+
+export default async function VehicleCostsPage({ searchParams }: { searchParams: SearchParams }) {
+  const view = costsView.parse(await searchParams)
+  const costs = await vehicleAccountsFor(await requireActor(), view.year, clock.now())
+  if (!costs) return <NotKeeper part="costs" />
+  const { t, yuan } = await accountWords()
+  const pages = Math.ceil(costs.expenses.length / A_PAGE)
+  const page = Math.min(view.page, Math.max(1, pages))
+  const rows = costs.expenses.slice((page - 1) * A_PAGE, page * A_PAGE).map((expense) => {
+    const { id, day, kind, fen, millilitres, note } = expense
+    const vehicle = costs.vehicles.find((known) => known.id === expense.vehicleId)?.name
+    const about = `${day} ${vehicle} ${t(`expenseKinds.${kind}`)}`
+    const change = (
+      <span key="change" className="flex gap-2">
+        <ExpenseDialog costs={costs} expense={expense} about={about} />
+        <FormDialog
+          size="sm"
+          label={t("delete")}
+          about={about}
+          submit={t("delete")}
+          done={t("deleted")}
+          action={deleteCarExpenseAction}
+          fixed={{ expenseId: id }}
+        />
+      </span>
+    )
+    return {
+      key: id,
+      cells: [
+        day,
+        vehicle,
+        t(`expenseKinds.${kind}`),
+        <Figure key="fen" label={t("columns.amount")}>
+          {yuan(fen)}
+        </Figure>,
+        millilitres / 1000 || "",
+        note,
+        change,
+      ],
+    }
+  })
+  const columns = (["day", "vehicle", "expenseKind", "amount", "litres", "note", "change"] as const).map((column) =>
+    t(`columns.${column}`),
+  )
+  const actions = (
+    <>
+      <ExportLinks ask={{ list: "costs", period: String(costs.year) }} />
+      {costs.vehicles.length > 0 ? <ExpenseDialog costs={costs} /> : null}
+    </>
+  )
+  return (
+    <AccountFrame
+      part="costs"
+      lead={t("costs.lead")}
+      actions={actions}
+      bar={<YearTurner path={PATH} year={costs.year} />}
+    >
+      <Panel>
+        <AccountsTable costs={costs} />
+      </Panel>
+      <Panel title={t("statement.lines")}>
+        <PlainTable label={t("statement.lines")} columns={columns} rows={rows} empty={t("costs.empty")} />
+      </Panel>
+      <Pager page={page} pages={pages} address={`${PATH}?year=${costs.year}`} />
+    </AccountFrame>
+  )
+}

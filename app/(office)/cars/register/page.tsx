@@ -1,0 +1,155 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { z } from "zod"
+import { LinkButton } from "@/components/ui/button"
+import { SelectField, TextField } from "@/components/ui/field"
+import { FileLink } from "@/components/ui/file-link"
+import { GetForm } from "@/components/ui/get-form"
+import { Link } from "@/components/ui/link"
+import { Pager } from "@/components/ui/pager"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { payersFor } from "@/lib/car-accounts/queries/payers"
+import { type Register, registerFor } from "@/lib/car-accounts/queries/register"
+import { costOf } from "@/lib/car-accounts/rules/entries"
+import { routeOf } from "@/lib/car-accounts/rules/phone"
+import { lacksPrice, metresDriven, purposeOf, whoRides } from "@/lib/car-accounts/rules/sheet"
+import { monthInput } from "@/lib/car-accounts/schema/money"
+import type { TripSheet } from "@/lib/car-accounts/schema/register"
+import { monthText, sharesText } from "@/lib/car-accounts/templates/words"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { shortDay, timeOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import {
+  AccountFrame,
+  accountWords,
+  ExportLinks,
+  Figure,
+  FleetOptions,
+  type SearchParams,
+} from "../_components/account-parts"
+import { PastTripDialog, TripBadges } from "./trip-fields"
+
+const A_PAGE = 100
+const registerView = z.object({
+  month: monthInput.optional().catch(undefined),
+  vehicle: z.string().max(64).catch(""),
+  page: z.coerce.number().int().min(1).catch(1),
+})
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("carAccounts"))("register.title") }
+}
+
+async function TripTable({ register: { zone, prices }, trips }: { register: Register; trips: readonly TripSheet[] }) {
+  const { t, locale, yuan } = await accountWords()
+  const below = (text: string) => <span className="block text-ink-2">{text}</span>
+  const rows = trips.map((trip) => {
+    const { id, record, vehicle, driver } = trip
+    const from = fromMinutes(trip.from)
+    const metres = metresDriven(trip)
+    return {
+      key: id,
+      cells: [
+        <span key="when" className="whitespace-nowrap">{`${shortDay(from, zone, locale)} ${timeOf(from, zone)}`}</span>,
+        <Link key="ticket" href={`/cars/register/${id}`} className="whitespace-nowrap font-medium text-blue">
+          {trip.ticket || t("register.unnumbered")}
+        </Link>,
+        <span key="car" className="whitespace-nowrap">
+          {vehicle.name}
+          {below(driver?.name ?? "")}
+        </span>,
+        <span key="who">
+          {whoRides(trip)}
+          {below(purposeOf(trip))}
+        </span>,
+        routeOf(trip),
+        record && record.outKm !== null ? (
+          <Figure key="readings" label={t("columns.readings")}>{`${record.outKm} → ${record.inKm ?? "…"}`}</Figure>
+        ) : (
+          ""
+        ),
+        metres === null ? "" : metres / 1000,
+        trip.state === "DONE" ? (
+          <span key="cost">
+            <Figure label={t("columns.cost")}>{yuan(costOf(trip.entries))}</Figure>
+            {below(sharesText(t, trip, locale))}
+          </span>
+        ) : (
+          ""
+        ),
+        <TripBadges key="state" trip={trip} unpriced={prices.length > 0 && lacksPrice(trip, prices)} />,
+      ],
+    }
+  })
+  const columns = (["time", "ticket", "vehicle", "riders", "route", "readings", "km", "cost", "state"] as const).map(
+    (column) => t(`columns.${column}`),
+  )
+  return <PlainTable label={t("register.title")} columns={columns} rows={rows} empty={t("register.empty")} />
+}
+
+export default async function RegisterPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  const view = registerView.parse(await searchParams)
+  const register =
+    (await registerFor(actor, { period: view.month, vehicleId: view.vehicle }, clock.now())) ?? notFound()
+  const { t, locale, yuan } = await accountWords()
+  const { trips, period, prices, fleet } = register
+  const done = trips.filter(({ state }) => state === "DONE")
+  const sums = {
+    month: monthText(period, locale),
+    count: done.length,
+    km: done.reduce((sum, trip) => sum + (metresDriven(trip) ?? 0), 0) / 1000,
+    yuan: yuan(costOf(done.flatMap(({ entries }) => entries))),
+  }
+  const doubted = trips.filter(({ doubts }) => doubts.length > 0).length
+  const unpriced = trips.filter((trip) => lacksPrice(trip, prices)).length
+  const pages = Math.ceil(trips.length / A_PAGE)
+  const page = Math.min(view.page, Math.max(1, pages))
+  const actions = (
+    <>
+      <ExportLinks ask={{ list: "register", period, vehicle: view.vehicle }} />
+      {register.mayRecord ? (
+        <>
+          <FileLink href={`/cars/export?list=requests&period=${period}`}>{t("exportRequests")}</FileLink>
+          <LinkButton href="/cars/import?list=trips">{t("import.open")}</LinkButton>
+          <LinkButton href="/cars/driver-links">{t("links.title")}</LinkButton>
+          <PastTripDialog register={register} payers={await payersFor(actor)} />
+        </>
+      ) : null}
+    </>
+  )
+  const bar = (
+    <GetForm submit={t("show")}>
+      <TextField name="month" type="month" label={t("month")} defaultValue={period} />
+      <SelectField name="vehicle" label={t("columns.vehicle")} defaultValue={view.vehicle}>
+        <option value="">{t("all")}</option>
+        <FleetOptions of={fleet.vehicles.map((vehicle) => ({ ...vehicle, retired: false }))} />
+      </SelectField>
+    </GetForm>
+  )
+  return (
+    <AccountFrame part="register" lead={t("register.sums", sums)} actions={actions} bar={bar}>
+      {doubted > 0 ? <Callout tone="amber" title={t("toDo.doubted", { count: doubted })} /> : null}
+      {unpriced > 0 && register.mayKeep ? (
+        <Callout
+          title={t("register.unpriced", { count: unpriced })}
+          action={
+            <LinkButton size="sm" href="/cars/register/prices">
+              {t("register.setPrices")}
+            </LinkButton>
+          }
+        />
+      ) : null}
+      <Panel>
+        <TripTable register={register} trips={trips.toReversed().slice((page - 1) * A_PAGE, page * A_PAGE)} />
+      </Panel>
+      <Pager
+        page={page}
+        pages={pages}
+        address={`/cars/register?${new URLSearchParams({ month: period, vehicle: view.vehicle })}`}
+      />
+    </AccountFrame>
+  )
+}

@@ -1,0 +1,33 @@
+import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
+import { crashPage, gonePage } from "@/app/p/[link]/document"
+import { driverOfLink, driverView } from "@/lib/car-accounts/queries/links"
+import { driverDeed } from "@/lib/car-accounts/schema/driver"
+import { takeDriverEntry } from "@/lib/car-accounts/store/driver"
+import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
+import type { Locale } from "@/lib/kernel/locale"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+
+type Context = { params: Promise<{ token: string }> }
+
+const driverOf = async ({ params }: Context) => driverOfLink(await standingLinkByToken((await params).token))
+const title = (locale: Locale): string => wordsFor(locale, "carAccounts")("phone.title")
+
+/** The driver's page. It works without a network. */
+export const GET = route({}, (request: Request, context: Context) =>
+  driverOf(context)
+    .then((driver) => (driver ? offlinePage(request, { page: "driver", title, words: ["carAccounts"] }) : gonePage()))
+    .catch(crashPage),
+)
+
+/** Takes the readings and reports of a driver's phone, and answers with their trips. */
+export const POST = route(OFFLINE_DOOR, async (request: Request, context: Context) => {
+  const driver = await driverOf(context)
+  if (!driver) return offlineGone()
+  return offlineSync(request, {
+    deed: driverDeed,
+    take: (entry) => takeDriverEntry(driver, entry, clock.now()),
+    view: (now) => driverView(driver, now),
+  })
+})

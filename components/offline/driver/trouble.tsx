@@ -1,0 +1,43 @@
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { TextField } from "@/components/ui/field"
+import { Callout } from "@/components/ui/panel"
+import { ThumbButton } from "@/components/ui/thumb-button"
+import { CARD, type Phone } from "./trip-cards"
+
+/** Tells the dispatcher of a breakdown or a delay. `isUnsent`: such a report is still on the phone. */
+export function TroubleReport({ tripId, phone, isUnsent }: { tripId: string; phone: Phone; isUnsent: boolean }) {
+  const t = useTranslations("carAccounts")
+  const [phase, setPhase] = useState<"closed" | "open" | "reported">("closed")
+  const [note, setNote] = useState("")
+  const report = (kind: "breakdown" | "delay"): void => {
+    phone.record({ kind, tripId, note: note.trim() })
+    setNote("")
+    setPhase("reported")
+  }
+  return (
+    <div className="mt-auto flex flex-col gap-2">
+      {isUnsent ? (
+        <Callout tone="amber" title={t("phone.reportUnsent")} />
+      ) : phase === "reported" ? (
+        <Callout tone="pine" title={t("phone.reported")} />
+      ) : null}
+      <ThumbButton aria-expanded={phase === "open"} onClick={() => setPhase(phase === "open" ? "closed" : "open")}>
+        {t("phone.trouble")}
+      </ThumbButton>
+      {phase === "open" ? (
+        <div className={`${CARD} grid grid-cols-2 gap-2`}>
+          <TextField
+            className="col-span-2"
+            maxLength={200}
+            label={t("phone.troubleNote")}
+            value={note}
+            onChange={({ target }) => setNote(target.value)}
+          />
+          <ThumbButton onClick={() => report("breakdown")}>{t("phone.breakdown")}</ThumbButton>
+          <ThumbButton onClick={() => report("delay")}>{t("phone.delay")}</ThumbButton>
+        </div>
+      ) : null}
+    </div>
+  )
+}

@@ -1,0 +1,73 @@
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { type Allowance, allowancesOf, isCost, type Statement, statementsOf, yearProgress } from "../rules/allowance"
+import { costOf } from "../rules/entries"
+import { payerKey } from "../schema/money"
+import type { TripSheet } from "../schema/register"
+import { type Desk, deskOf } from "./desk"
+import { daysIn, entriesOf } from "./entries"
+import { sheetsOf } from "./sheets"
+
+export type AllowanceYear = Desk & {
+  readonly year: number
+  readonly progress: number
+  readonly allowances: readonly Allowance[]
+  /** How much less the whole office has spent than by the same day of the year before; null when that year has no costs. */
+  readonly lessThanLastYear: number | null
+  readonly lastYearHadAllowances: boolean
+}
+
+/** The allowances of a year, by default of this one. Null for those who do not keep the accounts. */
+export async function allowancesFor(actor: Actor, asked: number | undefined, now: Date): Promise<AllowanceYear | null> {
+  const desk = await deskOf(actor, now)
+  if (!desk?.mayKeep) return null
+  const year = asked ?? Number(desk.today.slice(0, 4))
+  const date = desk.today.startsWith(String(year)) ? desk.today.slice(5) : "12-31"
+  const [entries, before] = await Promise.all([
+    entriesOf(db(), { day: daysIn(year) }),
+    db().carEntry.groupBy({
+      by: ["kind"],
+      where: { day: { gte: `${year - 1}-01-01`, lte: `${year - 1}-${date}` } },
+      _sum: { fen: true },
+    }),
+  ])
+  const sumBefore = (kind: string): number => before.find((row) => row.kind === kind)?._sum.fen ?? 0
+  const spentBefore = 0 - sumBefore("TRIP") - sumBefore("OTHER")
+  const progress = yearProgress(year, desk.today)
+  return {
+    ...desk,
+    year,
+    progress,
+    allowances: allowancesOf(entries, year, desk.today),
+    lessThanLastYear: spentBefore > 0 && progress > 0 ? spentBefore - costOf(entries.filter(isCost)) : null,
+    lastYearHadAllowances: sumBefore("GRANT") > 0,
+  }
+}
+
+/** Statements, with the trips that their entries name. */
+export type Statements = {
+  readonly month: string
+  readonly statements: readonly Statement[]
+  readonly trips: ReadonlyMap<string, TripSheet>
+}
+
+/** `payer`: the key of the only one that is wanted. The caller checks the right. */
+export async function statementsOfMonth(month: string, payer?: string): Promise<Statements> {
+  const entries = await entriesOf(db(), { day: daysIn(month.slice(0, 4)) })
+  const statements = statementsOf(entries, month).filter((statement) => !payer || payerKey(statement.payer) === payer)
+  const ids = statements.flatMap((statement) => statement.entries.flatMap(({ tripId }) => tripId ?? []))
+  const trips = await sheetsOf(db(), { id: { in: [...new Set(ids)] } })
+  return { month, statements, trips: new Map(trips.map((trip) => [trip.id, trip])) }
+}
+
+/** 月度对账单, by default of this month. Null for those who do not keep the accounts. */
+export async function statementsFor(
+  actor: Actor,
+  ask: { month?: string; payer?: string },
+  now: Date,
+): Promise<(Desk & Statements) | null> {
+  const desk = await deskOf(actor, now)
+  return desk?.mayKeep
+    ? { ...desk, ...(await statementsOfMonth(ask.month ?? desk.today.slice(0, 7), ask.payer)) }
+    : null
+}

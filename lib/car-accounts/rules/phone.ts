@@ -1,0 +1,110 @@
+// The rules that a driver's phone runs itself. They import no schema at run time, which keeps its script small.
+
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { enumerated } from "@/lib/kernel/listed"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import type { DriverDeed, DriverTrip } from "../schema/driver"
+
+/** A trip of tomorrow may begin so many minutes early. */
+const EARLY_START = 180
+
+/** A trip cannot be recorded before its day. */
+export const mayBegin = (from: number, now: Date, zone: Zone): boolean =>
+  dayOf(fromMinutes(from), zone) <= dayOf(now, zone) || from - EARLY_START <= toMinutes(now)
+
+/** "机关 → 南坪镇 → 机关" */
+export const routeOf = ({ stops }: { readonly stops: readonly { readonly place: string }[] }): string =>
+  stops
+    .map(({ place }) => place)
+    .filter((place, at, all) => place !== all[at - 1])
+    .join(" → ")
+
+function afterDeed(trip: DriverTrip, deed: DriverDeed): DriverTrip {
+  const finished = (outKm: number | null, inKm: number, extraFen: number): DriverTrip => ({
+    ...trip,
+    state: "DONE",
+    outKm,
+    inKm,
+    extraFen,
+    drivenMetres: (inKm - (outKm ?? inKm)) * 1000,
+  })
+  switch (deed.kind) {
+    case "out":
+      return trip.state === "PLANNED" ? { ...trip, state: "UNDER_WAY", outKm: deed.km } : trip
+    case "in":
+      return trip.state === "UNDER_WAY" ? finished(trip.outKm, deed.km, deed.extraFen) : trip
+    case "notOut":
+      return trip.state === "UNDER_WAY" ? { ...trip, state: "PLANNED", outKm: null } : trip
+    case "correct":
+      return deed.inKm === null ? { ...trip, outKm: deed.outKm } : finished(deed.outKm, deed.inKm, deed.extraFen)
+    default:
+      return trip
+  }
+}
+
+/** The trips as they will be once the phone's unsent deeds have arrived. */
+export function withDeeds(trips: readonly DriverTrip[], deeds: readonly DriverDeed[]): readonly DriverTrip[] {
+  return deeds.reduce((all, deed) => {
+    const before = all.find(({ id }) => id === deed.tripId)
+    if (!before) return all
+    const after = afterDeed(before, deed)
+    const reading = after.inKm ?? after.outKm ?? after.lastKm
+    const replaced = before.inKm ?? before.outKm
+    const follows = ({ vehicleId, from, lastKm }: DriverTrip): boolean =>
+      vehicleId === after.vehicleId && from > after.from && (lastKm === replaced || (lastKm ?? 0) < (reading ?? 0))
+    return all.map((trip) => (trip === before ? after : follows(trip) ? { ...trip, lastKm: reading } : trip))
+  }, trips)
+}
+
+/** The trip that is under way, or else the first that is still to come. One whose readings were forgotten yields to those of today. */
+export function nextTrip(trips: readonly DriverTrip[], startOfToday: number): DriverTrip | undefined {
+  const planned = trips.filter(({ state }) => state === "PLANNED")
+  return trips.find(({ state }) => state === "UNDER_WAY") ?? planned.find(({ to }) => to >= startOfToday) ?? planned[0]
+}
+
+/** What the driver knows of the open trips, by their ids: the time, the riders, and all else as one text. */
+export type KnownTrips = Readonly<Record<string, Readonly<{ from: number; who: string; rest: string }>>>
+
+export const isKnownTrips = (stored: unknown): stored is KnownTrips =>
+  typeof stored === "object" && stored !== null && Object.values(stored).every((trip) => typeof trip?.from === "number")
+
+type TripNews = Readonly<{
+  id: string
+  kind: "added" | "lost" | "moved" | "riders" | "changed"
+  from: number
+  who: string
+}>
+
+export const ridersOf = ({ stops }: DriverTrip): string =>
+  enumerated([...new Set(stops.map(({ who }) => who))].filter(Boolean))
+
+export const knownOf = (trips: readonly DriverTrip[]): KnownTrips =>
+  Object.fromEntries(
+    trips
+      .filter(({ state }) => state === "PLANNED" || state === "UNDER_WAY")
+      .map((trip) => {
+        const rest = [trip.vehicleId, ...trip.stops.map(({ at, place }) => `${at} ${place}`)].join(" ")
+        return [trip.id, { from: trip.from, who: ridersOf(trip), rest }]
+      }),
+  )
+
+/** How the trips differ from those that the driver has seen. Trips that began before `since` are no news. */
+export function newsSince(
+  known: KnownTrips,
+  current: KnownTrips,
+  finished: readonly string[],
+  since: number,
+): TripNews[] {
+  return Object.entries({ ...known, ...current })
+    .filter(([id, { from }]) => from >= since && !finished.includes(id))
+    .flatMap(([id, { from, who, rest }]): TripNews[] => {
+      const before = known[id]
+      const news = (kind: TripNews["kind"]): TripNews[] => [{ id, kind, from, who }]
+      if (!before) return news("added")
+      if (!current[id]) return news("lost")
+      if (before.from !== from) return news("moved")
+      if (before.who !== who) return news("riders")
+      return before.rest === rest ? [] : news("changed")
+    })
+    .sort((a, b) => a.from - b.from)
+}

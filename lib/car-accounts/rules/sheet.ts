@@ -1,0 +1,78 @@
+import { enumerated } from "@/lib/kernel/listed"
+import { stampOf, type Zone } from "@/lib/kernel/zoned"
+import { type NamedPayer, type Posting, payerKey, THE_OFFICE } from "../schema/money"
+import { CHANGED_FIELDS, type TripChanges, type TripSheet } from "../schema/register"
+import { costOf, standingEntries } from "./entries"
+import { type Price, priceFor, tripShares } from "./price"
+import { drivenMetres } from "./readings"
+
+/** Changes whenever something changes that a form of the trip shows. */
+export const tripSeen = ({ revision, record, corrections }: TripSheet): string =>
+  `${revision} ${record?.outKm} ${record?.inKm} ${corrections.length}`
+
+export const metresDriven = ({ record }: TripSheet): number | null => record && drivenMetres(record)
+export const whoRides = ({ rides }: TripSheet): string => enumerated(rides.map(({ who }) => who).filter(Boolean))
+export const purposeOf = ({ rides }: TripSheet): string =>
+  enumerated([...new Set(rides.map(({ purpose }) => purpose))].filter(Boolean))
+
+const pricedAs = ({ day, vehicle }: TripSheet) => ({ day, kind: vehicle.kind, hired: vehicle.hired })
+
+/** A finished trip that costs nothing only because the list has no price for it. */
+export const lacksPrice = (trip: TripSheet, prices: readonly Price[]): boolean =>
+  trip.state === "DONE" && trip.record?.statedFen === null && priceFor(prices, pricedAs(trip)) === null
+
+/** What the accounts should hold for a trip: nothing until it is finished, and then one share for each request. */
+export function postingsOf(trip: TripSheet, prices: readonly Price[]): Posting[] {
+  const { record, day, waitingMinutes } = trip
+  if (trip.state !== "DONE" || !record) return []
+  const rides = trip.rides.length > 0 ? trip.rides : [{ requestId: "", payer: THE_OFFICE, metres: 0, waitingMinutes }]
+  // Without every distance there is nothing to weigh the rides by.
+  const isMeasured = rides.every(({ metres }) => metres > 0)
+  const shares = tripShares(record.statedFen === null ? prices : [], {
+    ...pricedAs(trip),
+    metres: drivenMetres(record) ?? 0,
+    waitingMinutes,
+    extraFen: record.extraFen + (record.statedFen ?? 0),
+    rides: rides.map((ride) => ({ metres: isMeasured ? ride.metres : 1, waitingMinutes: ride.waitingMinutes })),
+  })
+  return rides.map(({ requestId, payer }, ride) => ({ requestId, payer, day, fen: 0 - (shares[ride] ?? 0) }))
+}
+
+/** Who has paid how much of a trip. */
+export function sharesPaid({ entries }: TripSheet): { payer: NamedPayer; fen: number }[] {
+  const standing = standingEntries(entries)
+  return [...new Map(standing.map(({ payer }) => [payerKey(payer), payer]))].map(([key, payer]) => ({
+    payer,
+    fen: costOf(standing.filter((entry) => payerKey(entry.payer) === key)),
+  }))
+}
+
+function textsOf(trip: TripSheet, zone: Zone): Record<TripChanges[number]["field"], string> {
+  const { record } = trip
+  const metres = metresDriven(trip)
+  return {
+    state: trip.state,
+    vehicle: trip.vehicle.name,
+    driver: trip.driver?.name ?? "",
+    purpose: purposeOf(trip),
+    payer: enumerated(trip.rides.map(({ payer }) => payer.name || "—")),
+    outAt: record ? stampOf(record.outAt, zone) : "",
+    inAt: record?.inAt ? stampOf(record.inAt, zone) : "",
+    outKm: String(record?.outKm ?? ""),
+    inKm: String(record?.inKm ?? ""),
+    km: metres === null ? "" : String(metres / 1000),
+    extra: record?.extraFen ? (record.extraFen / 100).toFixed(2) : "",
+    cost: (costOf(trip.entries) / 100).toFixed(2),
+  }
+}
+
+/** What differs between two states of a trip. */
+export function changesBetween(before: TripSheet, after: TripSheet, zone: Zone): TripChanges {
+  const from = textsOf(before, zone)
+  const to = textsOf(after, zone)
+  return CHANGED_FIELDS.filter((field) => from[field] !== to[field]).map((field) => ({
+    field,
+    from: from[field],
+    to: to[field],
+  }))
+}
