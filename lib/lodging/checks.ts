@@ -1,5 +1,6 @@
 import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { dayAfter } from "@/lib/kernel/when/days"
 import type { LodgingPart, PeoplePart } from "./facts"
 import { billRows } from "./rules/bill"
 import { shareNight } from "./rules/nights"
@@ -36,6 +37,15 @@ export const lodgingChecks = detailChecks<Part>("lodging", ["lodging", "particip
   room_mixed: { ...place, severity: "blocksGate", find: (part) => hitForAll(mixedRooms(part)) },
   bed_held_twice: { ...place, severity: "blocksGate", find: (part) => withLack(part, "other_event") },
   bed_left_behind: { ...place, severity: "warning", find: (part) => hitForAll(namesOf(leftBehind(situationIn(part)))) },
+  stay_outside_event: {
+    ...place,
+    severity: "warning",
+    find: ({ lodging, participants, event }) => {
+      const during = { arrivesOn: dayAfter(event.startsOn, -1), leavesOn: dayAfter(event.endsOn, 1) }
+      const ids = new Set(lodging.needs.filter((need) => !shareNight(need, during)).map((need) => need.participationId))
+      return hitForAll(participants.filter(({ id }) => ids.has(id)).map(({ name }) => name))
+    },
+  },
   hotel_bill_differs: {
     mendedAt: "hotelBill",
     severity: "warning",

@@ -9,8 +9,8 @@ import { squeeze } from "./allocate/squeeze"
 
 /** Work that the search may spend: on any problem, and on each guest who is not in a room yet. */
 const WORK = { pack: 400_000, packEach: 12_000, squeeze: 350_000, gather: 100_000, gatherEach: 6000, mostEach: 14_000 }
-/** More guests than this get no more work for packing. */
-const MOST_PACKED = 1200
+/** More guests than this get no more work. */
+const MOST_COUNTED = 1200
 const FEW = 80
 const ROUNDS = 3
 
@@ -43,12 +43,17 @@ function search(board: Board, draw: Draw): void {
       pack(
         board,
         Math.max(fewest, round > 1 ? best.leftOut : 0),
-        WORK.pack + WORK.packEach * Math.min(open, MOST_PACKED),
+        WORK.pack + WORK.packEach * Math.min(open, MOST_COUNTED),
         draw,
       )
     }
     const patience = WORK.gather * (board.moved > 0 && rounds === 1 ? 4 : 1) + WORK.gatherEach * open
-    gather(board, rounds > 1 ? patience / 2 : patience, 4 * WORK.gather + patience + WORK.mostEach * open, draw)
+    gather(
+      board,
+      rounds > 1 ? patience / 2 : patience,
+      4 * WORK.gather + patience + WORK.mostEach * Math.min(open, MOST_COUNTED),
+      draw,
+    )
     if (rounds > 1 && open === board.guests.length) squeeze(board, WORK.squeeze, draw)
     // The search only tries some rooms, and must not have overlooked a free bed.
     fillFloors(board, board.waiting, board.floors)

@@ -25,9 +25,9 @@ export function isInTheNight({ spans, half }: Written): boolean {
 export function arrivalOf(written: Written, near: string, first: DayAsk["first"] = null): Arrival | null {
   const read = daysOf(written.days, { near, last: null, first })
   const part = written.days.length === 1 ? written.days[0]?.part : undefined
-  const around = Array.from({ length: 31 }, (_, days) => dayAfter(near, days - 10))
-  const days =
-    "days" in read ? read.days : around.filter((day) => part?.kind === "date" && Number(day.slice(8)) === part.date)
+  const around = (date: number): string[] =>
+    Array.from({ length: 31 }, (_, days) => dayAfter(near, days - 10)).filter((day) => Number(day.slice(8)) === date)
+  const days = "days" in read ? read.days : part?.kind === "date" ? around(part.date).slice(0, 1) : []
   const [named] = days
   if (!named || days.length > 1) return null
   const day = written.spans[0]?.from.next ? dayAfter(named, 1) : named

@@ -63,6 +63,14 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
     )
     return halves.length === 2 ? halves[0] : undefined
   }
+  // Most receipts of a delegation say the same, and reading an arrival is the slowest step.
+  const read = new Map<string, Wanted>()
+  const wantedIn = (receipt: Wishes["receipts"][number]): Wanted => {
+    const key = `${receipt.nights} ${receipt.arrival}`
+    const wanted = read.get(key) ?? nightsOfReceipt(receipt, event)
+    read.set(key, wanted)
+    return wanted
+  }
   const wantedBy = (person: Participant): Wanted | null => {
     const own = entered.get(person.id)
     if (own)
@@ -76,7 +84,7 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
       return theirs && around({ ...theirs, source: "substitute" }, standsIn, event)
     }
     const receipt = receipts.get(person.id)
-    if (receipt && receipt.nights > 0) return nightsOfReceipt(receipt, event)
+    if (receipt && receipt.nights > 0) return wantedIn(receipt)
     const group = (person.groupId ? groups.get(person.groupId) : undefined) ?? groups.get(person.category)
     return group ? { arrivesOn: group.arrivesOn, leavesOn: group.leavesOn, source: "group" } : null
   }

@@ -26,7 +26,7 @@ export function cleanLodging() {
     bill: [],
     taken: [],
   }
-  return { ...event, participants, lodging }
+  return { ...event, event: { ...event.event, startsOn: "2027-02-12", endsOn: "2027-02-13" }, participants, lodging }
 }
 
 export const LODGING_FAULTS: Record<string, (event: ReturnType<typeof cleanLodging>, n: number) => unknown> = {
@@ -40,6 +40,7 @@ export const LODGING_FAULTS: Record<string, (event: ReturnType<typeof cleanLodgi
   },
   bed_held_twice: ({ lodging }, n) => lodging.taken.push({ roomId: `r${1 + (n % 6)}`, ...nights }),
   bed_left_behind: ({ lodging }, n) => lodging.needs.splice(n % 12, 1),
+  stay_outside_event: ({ event }, n) => Object.assign(event, { startsOn: `2027-03-1${n % 5}`, endsOn: "2027-03-15" }),
   hotel_bill_differs: ({ lodging }, n) =>
     lodging.bill.push({ hotelId: "h", night: nights.arrivesOn, rooms: 6 + (n % 2), fen: 120_001 - (n % 2) }),
 }
