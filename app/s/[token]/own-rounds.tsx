@@ -31,10 +31,11 @@ export function OwnRoundCards({ token, own, locale }: { token: string; own: OwnR
           ))}
         </div>
       ))}
-      {own.wishes.map(({ id, name, text, dueDay }) => (
+      {own.wishes.map(({ id, name, diedOn, text, dueDay }) => (
         <div key={id} className={CARD}>
           <span className="block font-semibold">{text}</span>
           <span className="text-ink-2">{t("own.wish", { name, day: dayWords(dueDay, locale) })}</span>
+          {diedOn ? <span className="block text-amber">{`${name} · ${t("roll.diedOn", { day: diedOn })}`}</span> : null}
         </div>
       ))}
     </>

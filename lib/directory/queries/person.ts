@@ -90,6 +90,7 @@ export async function personPage(actor: Actor, personId: string, page: number) {
   return {
     personId,
     details: personData(person),
+    diedOn: (await db().death.findUnique({ where: { personId } }))?.day ?? null,
     mayEdit: !readOnly.has(personId),
     mayMerge: whole,
     events,

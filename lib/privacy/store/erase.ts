@@ -48,8 +48,10 @@ export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }):
       const person = await personFor(actor, personId, tx)
       if (!person) return refuse({ code: "no_such_person" })
       if (!(await answersFor(actor, [personId], tx))) return refuse({ code: "not_allowed" })
-      if ((await placesOf(tx, personId)).length > 0) return refuse({ code: "person_on_lists" })
-      const participations = await formerPlaces([personId], tx)
+      const places = await placesOf(tx, personId)
+      // The office's own list has no page, and has everybody who ever got a message about a car.
+      if (places.some(({ eventId }) => eventId !== OFFICE_ID)) return refuse({ code: "person_on_lists" })
+      const participations = [...places, ...(await formerPlaces([personId], tx))]
       await lockEvents(tx, participations)
       await erase(
         tx,

@@ -14,7 +14,7 @@ export async function wishesOf(
   const rows = await tx.veteranWish.findMany({
     where,
     include: {
-      person: { select: { name: true } },
+      person: { select: { name: true, death: { select: { day: true } } } },
       round: { select: { title: true } },
       task: {
         include: { owner: { select: { personId: true, person: { select: { name: true, unit: true, post: true } } } } },
@@ -27,6 +27,7 @@ export async function wishesOf(
     id,
     personId,
     name: person.name,
+    diedOn: person.death?.day ?? null,
     text: task.title,
     owner: task.owner && { ...task.owner.person, personId: task.owner.personId },
     dueDay: task.dueAt ? dayOf(task.dueAt, zone) : "",

@@ -186,8 +186,16 @@ export function wishesPaper(wishes: readonly WishLine[], { t }: PaperWords): Rep
     [t("wish.result"), 16],
     [t("round.name"), 12],
   ]
-  const rows = wishes.map(({ name, text, owner, dueDay, done, result, roundTitle }) => {
-    return [name, text, owner?.name ?? "", dueDay, t(done ? "wish.isDone" : "wish.isOpen"), result, roundTitle]
+  const rows = wishes.map(({ name, diedOn, text, owner, dueDay, done, result, roundTitle }) => {
+    return [
+      lines(name, diedOn && t("roll.diedOn", { day: diedOn })),
+      text,
+      owner?.name ?? "",
+      dueDay,
+      t(done ? "wish.isDone" : "wish.isOpen"),
+      result,
+      roundTitle,
+    ]
   })
   return { title: t("parts.wishes"), subtitle: "", landscape: true, blocks: [reportTable("", columns, rows)] }
 }

@@ -85,6 +85,7 @@ export type WishLine = {
   readonly id: string
   readonly personId: string
   readonly name: string
+  readonly diedOn: string | null
   readonly text: string
   readonly owner: {
     readonly personId: string

@@ -9,6 +9,7 @@ import { veteransOf } from "../queries/roll"
 import { areSpouses } from "../rules/roll"
 import { type deathAsk, type oneVeteranAsk, type Veteran, veteranDetails } from "../schema/veteran"
 import { type OpenRoll, onVeteran } from "./open"
+import { tellTeams } from "./tell"
 import { dropVeteran, enrol, hasRecords, moveOnRoll, writeVeteran } from "./veterans"
 import { dropWishes } from "./wishes"
 
@@ -56,6 +57,7 @@ export const recordDeath = (actor: Actor, ask: DeathAsk, now: Date) =>
   onVeteran<null>(actor, ask.personId, now, async (open, veteran) => {
     if (ask.day > open.today) return refuse({ code: "death_in_future", input: "day" })
     if (veteran.diedOn !== ask.day) await writeDeath(open.tx, actor, veteran, ask.day)
+    if (veteran.diedOn === null) await tellTeams(open, veteran, "died")
     // A visit that a closed round has left as a task must not remind anybody to call.
     const dropped = await dropWishes(open, {
       personId: ask.personId,
@@ -75,6 +77,7 @@ export const takeBackDeath = (actor: Actor, { personId }: z.output<typeof oneVet
     const { tx } = open
     if (veteran.diedOn === null) return accept(null)
     await removeDeath(tx, actor, veteran)
+    await tellTeams(open, veteran, "alive")
     const { survivorMemberId = "" } = (await tx.veteran.findUnique({ where: { personId } })) ?? {}
     await tx.veteran.updateMany({ where: { personId }, data: { survivorMemberId: "" } })
     const [spouse] = await veteransOf(tx, { memberships: { some: { id: survivorMemberId } } })

@@ -1,8 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/audit/store"
-import { enlistPersons } from "@/lib/directory/store/enlist"
 import { OFFICE_ID } from "@/lib/events/schema"
-import { openOffice } from "@/lib/events/store/office"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -14,6 +12,7 @@ import { blankTask, changedTask } from "@/lib/tasks/rules/task"
 import { openTasks, writeTasks } from "@/lib/tasks/store/write"
 import type { finishWishAsk, oneWishAsk, wishAsk } from "../schema/round"
 import type { Veteran } from "../schema/veteran"
+import { placesInOffice } from "./office-list"
 import { type OpenRoll, onRoll, onVeteran, personSubject } from "./open"
 import { responsible } from "./teams"
 
@@ -38,11 +37,8 @@ export async function writeWish(
   wish: WishToWrite,
 ): Promise<Outcome<null>> {
   const { id = newId(), text, ownerId, dueDay, roundId, leftOver } = wish
-  const eventId = (await tx.event.count({ where: { id: OFFICE_ID } })) > 0 ? OFFICE_ID : await openOffice()
-  const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId, people: [{ personId: ownerId, category: "STAFF" }] })
-  if (!enlisted.ok) return enlisted
-  const owner = enlisted.value.ids.get(ownerId)
-  const tasks = await openTasks(tx, THE_PROGRAM, eventId)
+  const owner = (await placesInOffice(tx, [ownerId])).get(ownerId)
+  const tasks = await openTasks(tx, THE_PROGRAM, OFFICE_ID)
   if (!tasks.ok) return tasks
   const known = await tx.veteranWish.findUnique({ where: { id } })
   const task = changedTask(

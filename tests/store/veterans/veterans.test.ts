@@ -6,6 +6,7 @@ import { standingLinkByToken, standingLinksFor } from "@/lib/directory/queries/s
 import { issueStandingLink, revokeStandingLink } from "@/lib/directory/store/standing-links"
 import { documentAsk } from "@/lib/documents/schema"
 import { printDocument } from "@/lib/documents/store/print"
+import { OFFICE_ID } from "@/lib/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
@@ -105,6 +106,7 @@ beforeAll(async () => {
   keeper = session.organiser
   administrator = await makeUser("administrator", "ADMINISTRATOR")
   leaderId = (await db().participation.findUniqueOrThrow({ where: { id: session.people.周海燕 } })).personId
+  await db().person.update({ where: { id: leaderId }, data: { email: "zhou@example.cn" } })
   accepted(await setUpRoll(keeper, { bodyId: "", keeperIds: [] }))
   accepted(await saveHealthReaders(keeper, { userIds: [keeper.id] }, NOW))
   const { digest } = accepted(await previewRoll(keeper, fileOf(LIST), NOW))
@@ -201,6 +203,8 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   accepted(await saveVeteran(keeper, veteranAsk.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
   await paper({ paper: "routes", round: roundId })
   await dies("赵德厚", { spouseName: "孙玉兰" })
+  const [{ payload }] = await db().outboxMessage.findMany({ where: { kind: "veterans" } })
+  expect(payload).toMatchObject({ name: "周海燕", text: expect.stringContaining("赵德厚已去世") })
   expect(await rides()).toEqual({ 李守信: "滨河小区 2027-01-12 08:10 RETURN" })
   expect(await tally(roundId)).toEqual({ roll: 2, visited: 0, arranged: 1, declined: 1, missing: 0 })
   expect(await named("孙玉兰")).toMatchObject({ standing: "spouse", address: "和平街12号", untilDay: null })
@@ -259,6 +263,7 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   const next = await db().round.findMany({ where: { id: { not: roundId } }, include: { teams: true } })
   expect(next).toMatchObject([{ title: "2028年春节慰问", fromDay: "2027-12-31", teams: [{ leaderId }] }])
 
+  await db().participation.create({ data: { eventId: OFFICE_ID, personId, category: "STAFF" } })
   accepted(await eraseUnlisted(administrator, { personId }))
   const left = [
     await db().task.findMany(),
@@ -274,6 +279,8 @@ test("a death stops the messages that wait, new notices and name cards, until it
   const committee = await db().body.create({
     data: { name: "常委会", kind: "standing", members: { create: { personId } } },
   })
+  await db().person.update({ where: { id: leaderId }, data: { email: "" } })
+  await db().outboxMessage.deleteMany()
   await published(session)
   const notice = noticeInput.parse({ eventId, title: "通知", body: "正文", audience: { everybody: true } })
   const reached = async (): Promise<string[]> => {

@@ -56,7 +56,10 @@ export function WishTable({ wishes, today }: { wishes: readonly WishLine[]; toda
     return {
       key: wish.id,
       cells: [
-        <VeteranLink key="name" veteran={wish} />,
+        <div key="name">
+          <VeteranLink veteran={wish} />
+          <Aside>{wish.diedOn && t("roll.diedOn", { day: wish.diedOn })}</Aside>
+        </div>,
         <div key="text">
           {wish.text}
           <Aside>{wish.done ? wish.result : wish.roundTitle}</Aside>

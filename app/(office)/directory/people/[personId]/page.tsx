@@ -67,7 +67,9 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
     <>
       <PageHead
         title={details.name}
-        lead={[details.unit, details.post].filter(Boolean).join(" ")}
+        lead={[details.unit, details.post, person.diedOn && t("diedOn", { day: person.diedOn })]
+          .filter(Boolean)
+          .join(" ")}
         actions={
           <>
             <LinkButton href="/directory">{t("back")}</LinkButton>

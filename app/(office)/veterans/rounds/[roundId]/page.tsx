@@ -5,6 +5,7 @@ import { classNames } from "@/components/ui/class-names"
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { KeepFresh } from "@/components/ui/keep-fresh"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { requireActor } from "@/lib/platform/auth"
@@ -146,6 +147,7 @@ export default async function RoundPage({ params }: { params: Promise<{ roundId:
     <>
       <PageHead serif title={round.title} lead={lead.filter(Boolean).join(" · ")} actions={actions} />
       <div className="flex flex-col gap-4">
+        {round.closed ? null : <KeepFresh seconds={60} />}
         <Count shown={shown} />
         <RoundNotes shown={shown} />
         <TeamsPanel shown={shown} actor={actor} />
