@@ -98,6 +98,15 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
   return (
     <>
       <PageHead title={t("paper.roll")} lead={t("roll.lead", counts)} actions={actions} />
+      {roll.readers ? (
+        <div className="mb-3 flex flex-wrap items-center gap-2 text-ink-2 text-sm">
+          <HealthReaders readers={roll.readers} />
+          <LinkButton size="sm" tone="quiet" href={`/directory/bodies/${body.id}/settings`}>
+            {t("roll.keepers")}
+          </LinkButton>
+          {roll.hasRounds ? null : <SetUpRoll actor={actor} current={body.id} />}
+        </div>
+      ) : null}
       {counts.all === 0 ? (
         <Panel>
           <EmptyState title={t("roll.empty")}>{t("roll.emptyBody")}</EmptyState>
@@ -123,15 +132,6 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
           </Panel>
         </>
       )}
-      {roll.readers ? (
-        <div className="mt-3 flex flex-wrap items-center gap-2 text-ink-2 text-sm">
-          <HealthReaders readers={roll.readers} />
-          <LinkButton size="sm" tone="quiet" href={`/directory/bodies/${body.id}/settings`}>
-            {t("roll.keepers")}
-          </LinkButton>
-          {roll.hasRounds ? null : <SetUpRoll actor={actor} current={body.id} />}
-        </div>
-      ) : null}
     </>
   )
 }

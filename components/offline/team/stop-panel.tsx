@@ -1,5 +1,5 @@
 import { type Say, useLocale, useTranslations } from "next-intl"
-import { type FormEvent, useRef, useState } from "react"
+import { type FormEvent, useEffect, useState } from "react"
 import { TextField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { clockText } from "@/lib/kernel/day-minutes"
@@ -23,14 +23,17 @@ export function StopPanel({ card, checkUp, today, record }: Props) {
   const locale = useLocale()
   const [typing, setTyping] = useState<"wish" | "declined" | null>(null)
   const [text, setText] = useState("")
-  const lastPress = useRef(performance.now())
+  const [settled, setSettled] = useState(false)
   const { personId, result, minute, lastWish } = card
-  const once = (deed: TeamDeed): void => {
-    if (performance.now() - lastPress.current < SETTLES) return
-    lastPress.current = performance.now()
-    void record(deed)
+  useEffect(() => {
+    if (settled) return
+    const timer = setTimeout(() => setSettled(true), SETTLES)
+    return () => clearTimeout(timer)
+  }, [settled])
+  const mark = (next: StopResult) => () => {
+    setSettled(false)
+    void record({ kind: "mark", personId, result: next, was: result, note: "" })
   }
-  const mark = (next: StopResult) => () => once({ kind: "mark", personId, result: next, was: result, note: "" })
   const send = (event: FormEvent): void => {
     event.preventDefault()
     const typed = text.trim()
@@ -53,8 +56,7 @@ export function StopPanel({ card, checkUp, today, record }: Props) {
     card.household,
     lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) }),
   ]
-  const cars =
-    card.cars === null ? [] : [...card.cars.map((car) => carWords(car, t)), card.cars.length < 2 && t("ride.open")]
+  const cars = card.cars ? carWords(card.cars, t) : []
   return (
     <section className="flex flex-col gap-2 break-words rounded-lg border border-line bg-white p-4">
       <div>
@@ -99,11 +101,11 @@ export function StopPanel({ card, checkUp, today, record }: Props) {
         <div className="grid grid-cols-2 gap-2">
           {result === "" ? null : <p className="col-span-2 m-0 font-semibold">{resultWords(result, checkUp, t)}</p>}
           {result === "visited" ? null : (
-            <ThumbButton strong className="col-span-2 min-h-12" onClick={mark("visited")}>
+            <ThumbButton strong className="col-span-2 min-h-12" disabled={!settled} onClick={mark("visited")}>
               {resultWords("visited", checkUp, t)}
             </ThumbButton>
           )}
-          <ThumbButton onClick={mark(result === "" ? "notMet" : "")}>
+          <ThumbButton disabled={!settled} onClick={mark(result === "" ? "notMet" : "")}>
             {t(result === "" ? "phone.notMet" : "stop.takeBack")}
           </ThumbButton>
           <ThumbButton onClick={() => setTyping("wish")}>{t("phone.wish")}</ThumbButton>

@@ -15,5 +15,10 @@ export const daysWords = ({ fromDay, untilDay }: Pick<Round, "fromDay" | "untilD
 export const whenWords = (day: string, minute: number | null, locale: Locale): string =>
   [dayWords(day, locale), minute === null ? "" : clockText(minute)].join(" ").trim()
 
-export const carWords = ({ leg, minute, vehicle, driver, phone }: Car, t: Say<"veterans">): string =>
-  t(`ride.${leg}`, { time: clockText(minute), car: [vehicle, driver, phone].filter(Boolean).join(" ") })
+/** The cars that somebody has, and which of their two ways has none yet. */
+export const carWords = (cars: readonly Car[], t: Say<"veterans">): string[] => [
+  ...cars.map(({ leg, minute, vehicle, driver, phone }) =>
+    t(`ride.${leg}`, { time: clockText(minute), car: [vehicle, driver, phone].filter(Boolean).join(" ") }),
+  ),
+  ...(cars.length < 2 ? [t(cars.length === 0 ? "ride.open" : "ride.otherWay")] : []),
+]

@@ -21,7 +21,7 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
   const isCheckUp = round.kind === "checkUp"
   const columns: Column[] = [
     [t("stop.number"), 3],
-    [t(isCheckUp ? "stop.arrival" : "stop.about"), 4],
+    [t(isCheckUp ? "stop.arrival" : "stop.about"), 5],
     [t("fields.name"), 8],
     [t("paper.addressAndPhone"), 15],
     [t("fields.wishes"), 15],
@@ -35,16 +35,11 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
       lines(name, spouse && t("phone.withSpouse", { name: spouse })),
       lines(address, phone),
       lines(wishes, household, lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) })),
-      isCheckUp
-        ? lines(
-            ...(cars ?? []).map((car) => carWords(car, t)),
-            cars === null ? t("ride.ownWay") : cars.length < 2 && t("ride.open"),
-          )
-        : listed(bring, locale),
+      isCheckUp ? lines(...(cars ? carWords(cars, t) : [t("ride.ownWay")])) : listed(bring, locale),
       result === "visited" ? t("states.visited", { checkUp: String(isCheckUp) }) : "",
     ],
   )
-  return reportTable("", columns, rows, { handwritten: true })
+  return reportTable("", columns, rows)
 }
 
 /** 走访路线单: a page for each team and day. It is made of cards, and so holds nothing else of a veteran. */
@@ -86,9 +81,9 @@ export function roundPaper(facts: RoundFacts, roll: readonly RoundLine[], { t, l
   const columns: Column[] = [
     [t("fields.name"), 6],
     [t("stop.state"), 8],
-    [t("stop.when"), 9],
+    [t("stop.when"), 11],
     [t("team.title"), 5],
-    [t("team.leader"), 5],
+    [t("team.leader"), 7],
     [t("fields.address"), 14],
     ...(isCheckUp ? [[t("ride.title"), 15] as const] : []),
     [t("stop.note"), 10],
@@ -132,7 +127,7 @@ export function rollPaper(veterans: readonly Veteran[], whole: boolean, { t }: P
   const width = (field: string): number => (["address", "household", "wishes", "remark"].includes(field) ? 16 : 7)
   const columns: Column[] = [
     [t("fields.name"), 6],
-    [t("fields.standing"), 5],
+    [t("fields.standing"), 6],
     [t("fields.phone"), 8],
     ...fields.map((field): Column => [t(`fields.${field}`), width(field)]),
   ]
@@ -170,7 +165,7 @@ export function roundsPaper(rounds: readonly { round: Round; tally: Tally }[], {
   })
   const table = reportTable(
     "",
-    columns.map((header, at): Column => [header, at === 0 || at === 2 ? 14 : 5]),
+    columns.map((header, at): Column => [header, at === 0 || at === 2 ? 14 : at === 1 ? 9 : 6]),
     rows,
   )
   return { title: t("parts.rounds"), subtitle: "", landscape: true, blocks: [table] }

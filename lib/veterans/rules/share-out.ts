@@ -17,6 +17,8 @@ type Sharing = {
 
 /** Arrivals at a check-up are this many minutes apart. */
 const ARRIVAL_STEP = 10
+/** So many neighbours get the same arrival: they fit into any car. */
+const CARLOAD = 3
 
 const householdsOf = (lines: readonly RoundLine[]): Household[] =>
   [...groupedBy(lines, ({ address, veteran }) => homeKey(address) || veteran.personId).values()].flatMap(
@@ -69,9 +71,20 @@ function visits({ facts: { round, travel }, teams, days, kept, waiting }: Sharin
     )
 }
 
+/** Cuts people who are sorted by area into those who ride together. A household is never parted. */
+function carloadsOf(lines: readonly RoundLine[]): RoundLine[][] {
+  const loads: RoundLine[][] = []
+  for (const household of householdsOf(lines)) {
+    const last = loads.at(-1)
+    if (last?.[0]?.area === household[0].area && last.length + household.length <= CARLOAD) last.push(...household)
+    else loads.push([...household])
+  }
+  return loads
+}
+
 /**
- * A check-up: days and teams get even shares, and neighbours come on one day at one time, so that they can share a car. The arrivals
- * of a day are spread over its hours.
+ * A check-up: days and teams get even shares, and a few neighbours come at one time, so that they can share a car. The arrivals
+ * of a day are spread over its hours, so that a few cars can fetch them all.
  */
 function appointments({ facts: { round }, teams, days, kept, waiting }: Sharing): Placement[] {
   const groups = days.flatMap((day) =>
@@ -90,7 +103,9 @@ function appointments({ facts: { round }, teams, days, kept, waiting }: Sharing)
     emptiest.room += 1
   }
   let owed = 0
-  const queue = waiting.toSorted(([a], [b]) => a.area.localeCompare(b.area) || a.address.localeCompare(b.address))
+  const queue = waiting.toSorted(
+    ([a], [b]) => a.area.localeCompare(b.area) || a.address.localeCompare(b.address, "zh", { numeric: true }),
+  )
   const coming = groups.flatMap(({ day, teamId, room }) => {
     const lines: RoundLine[] = []
     for (owed += room; owed > 0 && queue.length > 0; ) {
@@ -101,11 +116,11 @@ function appointments({ facts: { round }, teams, days, kept, waiting }: Sharing)
     return lines.map((line) => ({ line, day, teamId }))
   })
   return [...groupedBy(coming, ({ day }) => day)].flatMap(([day, ofDay]) => {
-    const areas = [...new Set(ofDay.map(({ line }) => line.area))]
+    const loads = carloadsOf(ofDay.map(({ line }) => line))
     const steps = Math.floor((round.endMinute - round.startMinute) / ARRIVAL_STEP)
     return ofDay.map(({ line, teamId }, index) => {
-      const neighbour = kept.find(({ stop, area }) => stop.day === day && area === line.area)
-      const step = Math.round((areas.indexOf(line.area) * steps) / Math.max(1, areas.length - 1))
+      const neighbour = kept.findLast(({ stop, area }) => stop.day === day && area === line.area)
+      const step = Math.round((loads.findIndex((load) => load.includes(line)) * steps) / Math.max(1, loads.length - 1))
       const minute = neighbour?.stop.minute ?? round.startMinute + step * ARRIVAL_STEP
       return placed(line, { teamId, day, minute, position: kept.length + index })
     })

@@ -10,8 +10,8 @@ type Words = Say<"veterans">
 /** The cars of a line, and what is still open about them. */
 export function rideWords(round: Round, { veteran, ride, state }: RoundLine, t: Words): string[] {
   if (!wantsCar(round, veteran)) return round.kind === "checkUp" ? [t("ride.ownWay")] : []
-  const open = ride && ride.state !== "served" && state === "arranged" ? [t(`ride.${ride.state}`)] : []
-  return [...(ride?.cars ?? []).map((car) => carWords(car, t)), ...open]
+  if (!ride || (state !== "arranged" && ride.cars.length === 0)) return []
+  return ride.state === "approval" ? [t("ride.approval")] : carWords(ride.cars, t)
 }
 
 /** Why somebody is not on the roll; "" for somebody who is. */

@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
@@ -23,7 +23,6 @@ const LIST = [
   ),
 ].join("\n")
 
-const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 const follow = (page: Page, name: string) =>
   page.locator("main").getByRole("link", { name, exact: true }).first().click()
 /** Roll, attended, arranged, declined, missing. */
@@ -71,7 +70,12 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await page.getByLabel("种类").selectOption("checkUp")
   await page.getByLabel("休息日也安排").check()
   await lookAt(page, "veterans-new-round")
-  await sendDialog(page, { title: "第一季度体检", fromDay: inDays(3), untilDay: inDays(5), destination: "县人民医院" })
+  await sendDialog(page, {
+    title: "第一季度体检",
+    fromDay: "2026-12-08",
+    untilDay: "2026-12-10",
+    destination: "县人民医院",
+  })
   await counted(page, "42 0 0 0 42")
   const address = page.url()
   await pressButton(page, "结束本轮")
@@ -130,6 +134,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await phone.goto(link.replace(/\/teams\/.*/, ""))
   await phone.getByRole("link", { name: /第一季度体检 · 第1组/ }).click()
   await seeText(phone, "赵德厚已去世")
+  expectPageConsole(/ERR_INTERNET_DISCONNECTED/)
   await phone.context().setOffline(true)
   await pressButton(phone, "孙秀英")
   await pressButton(phone, "记一条意见")

@@ -134,11 +134,12 @@ test("whoever finds no time stays missing", () => {
   expect(arranged + missing).toBe(42)
 })
 
-test("a check-up gives days and teams even shares, and neighbours one arrival within its hours", () => {
+test("a check-up gives days and teams even shares, and up to three neighbours one arrival within its hours", () => {
   const lines = linesOf(shared(roundFacts(42, { kind: "checkUp", startMinute: 450, endMinute: 570 })))
   expect(toursOf(lines).map(({ length }) => length)).toEqual([7, 7, 7, 7, 7, 7])
-  for (const neighbours of groupedBy(lines, ({ stop, area }) => stop.day + area).values())
-    expect(new Set(neighbours.map(({ minute }) => minute)).size).toBe(1)
+  const arrivals = [...groupedBy(lines, ({ stop, minute }) => `${stop.day} ${minute}`).values()]
+  expect(arrivals.filter((load) => load.length > 3 || load.some(({ area }) => area !== load[0].area))).toEqual([])
+  expect(arrivals.length).toBeLessThanOrEqual(18)
   expect(lines.every(({ minute }) => minute >= 450 && minute <= 570)).toBe(true)
 })
 
