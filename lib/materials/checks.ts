@@ -1,6 +1,7 @@
 import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { oncePer } from "@/lib/kernel/recent"
 import type { PlanPart } from "@/lib/meetings/checks"
+import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { displayNames } from "@/lib/people/rules/display-names"
 import type { PresenceFacts } from "@/lib/presence/facts"
 import { meetingOf } from "./rules/audience"
@@ -79,7 +80,10 @@ export const materialChecks = detailChecks<MaterialPart>(
           const missing = material.copies.filter(isMissing)
           if (!isOver && material.copies.every(({ backAt }) => backAt === null)) return []
           const severity = isOver && missing.some(({ signedBy }) => signedBy === "") ? undefined : "warning"
-          const names = missing.map(({ number, holderName }) => `${copyNumberText(number)} ${holderName}`)
+          const names = missing.map(
+            ({ number, holderId, holderName }) =>
+              `${copyNumberText(number)} ${listedAs(part.plan.participants, holderId)?.name ?? holderName}`,
+          )
           return hitForAll(names, { ...about(material, part), severity })
         }),
     },

@@ -2,7 +2,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
 import type { Reads, RowsRead } from "@/lib/nouns/schema/facts"
-import type { MaterialFacts } from "./schema"
+import { givenTo, type MaterialFacts } from "./schema"
 import type { materialTables } from "./tables"
 
 type Source = Rows<typeof materialTables>
@@ -35,7 +35,7 @@ function facts(rows: MaterialRows): MaterialFacts {
       readerIds: idsIn(row.id, "reader"),
       collectorIds: idsIn(row.id, "collector"),
       versions: (versions.get(row.id) ?? []).map((version) => ({ ...version, file: files.get(version.id) ?? null })),
-      copies: copies.get(row.id) ?? [],
+      copies: (copies.get(row.id) ?? []).map((copy) => ({ ...copy, holderName: givenTo.parse(copy.givenTo).name })),
     })),
   }
 }

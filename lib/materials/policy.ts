@@ -1,5 +1,5 @@
 import { mayKeepDoor } from "@/lib/attendance/policy"
-import { mayEditArea, maySeeEvent, mayTakeFiles } from "@/lib/events/policy"
+import { mayEditArea, mayRunEvent, maySeeEvent, mayTakeFiles } from "@/lib/events/policy"
 import type { Membership } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 
@@ -8,7 +8,7 @@ export const maySeeMaterials = (actor: Actor, membership: Membership): boolean =
   maySeeEvent(actor, membership) && mayTakeFiles(actor)
 
 export const mayEditMaterials = (actor: Actor, membership: Membership): boolean =>
-  mayEditArea(actor, membership, "materials")
+  mayEditArea(actor, membership, "materials") || mayRunEvent(actor, membership)
 
 /** The uploaded file has no watermark, so only those who edit or check papers get it. */
 export const mayTakeOriginal = (actor: Actor, membership: Membership): boolean =>

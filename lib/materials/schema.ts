@@ -36,6 +36,9 @@ export type MaterialVersion = {
   readonly file: { readonly id: string; readonly name: string; readonly pages: number } | null
 }
 
+/** Whom a copy was given. It outlasts their place on the list, and has their id so that erasure can tell them from a namesake. */
+export const givenTo = z.object({ id: z.string().max(64).default(""), name: z.string().max(500).default("") })
+
 /** Instants are ISO texts. */
 export type NumberedCopy = {
   readonly number: number

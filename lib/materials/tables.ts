@@ -19,12 +19,24 @@ import {
   thisTimeOnly,
   whole,
 } from "@/lib/kernel/tables/columns"
+import type { Erased } from "@/lib/kernel/tables/erased"
 import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
-import { MATERIAL_LIMITS, materialAudience, materialForm, materialRole, materialSecrecy, materialState } from "./schema"
+import {
+  givenTo,
+  MATERIAL_LIMITS,
+  materialAudience,
+  materialForm,
+  materialRole,
+  materialSecrecy,
+  materialState,
+} from "./schema"
 import { saveMaterialAsk } from "./schema/asks"
 
 const field = saveMaterialAsk.shape
 const fromOne = code(z.int32().min(1))
+
+const withoutHolder = (stored: unknown, who: Erased): unknown =>
+  who.ids.has(givenTo.parse(stored).id) ? { id: "", name: who.pseudonym } : stored
 
 export const materialTables = {
   Material: planTable(
@@ -81,7 +93,7 @@ export const materialTables = {
       number: fromOne,
       version: fromOne,
       holderId: perhaps("Participation"),
-      holderName: personal(),
+      givenTo: { ...personal(givenTo), erase: withoutHolder },
       outAt: moment,
       backAt: moment,
       broughtBy: personal(),

@@ -6,7 +6,7 @@ import { MATERIAL_LIMITS } from "../schema"
 export const copyDeed = z.object({
   kind: z.enum(["out", "back", "undoOut", "undoBack"]),
   /** Several: a whole delegation, of which those that need nothing are passed over. */
-  numbers: z.array(z.number().int().min(1).max(MATERIAL_LIMITS.copies)).min(1).max(1000),
+  numbers: z.array(z.number().int().min(1).max(MATERIAL_LIMITS.copies)).min(1).max(MATERIAL_LIMITS.copies),
   /** The name of whoever brings it back, where that was asked. */
   by: z.string().trim().max(40).default(""),
   /** The clerk has read the doubt about this return, and takes it all the same. */

@@ -6,6 +6,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { numberedFor, type OneMaterial } from "../queries/copy-desk"
 import { isBroughtByOther, judgeDeed } from "../rules/copies"
+import { givenTo } from "../schema"
 import type { signMissingAsk } from "../schema/asks"
 import type { CopyDeed } from "../schema/desk"
 import { auditMaterial, type OpenMaterial, withMaterial } from "./open"
@@ -23,9 +24,9 @@ async function writeDeed(open: OpenMaterial, { nonce, at, deed }: Received<CopyD
     orderBy: { number: "asc" },
   })
   if (rows.some(({ outNonce, backNonce }) => outNonce === nonce || backNonce === nonce)) return accept(null)
-  const copies = rows.map(({ number, holder, holderName, outAt, backAt }) => ({
+  const copies = rows.map(({ number, holder, givenTo: given, outAt, backAt }) => ({
     number,
-    name: holder?.person.name ?? (outAt ? holderName : ""),
+    name: holder?.person.name ?? (outAt ? givenTo.parse(given).name : ""),
     out: outAt !== null,
     back: backAt !== null,
     // One door's entries can arrive after another door has taken the copy back.

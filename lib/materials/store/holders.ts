@@ -26,7 +26,13 @@ async function numberCopies({ tx, material }: OpenMaterial, ids: readonly string
   await tx.materialCopy.createMany({
     data: numbers.map((number, at) => {
       const holderId = wanting[at] ?? null
-      return { materialId, number, version, holderId, holderName: names.get(holderId ?? "") ?? "" }
+      return {
+        materialId,
+        number,
+        version,
+        holderId,
+        givenTo: holderId ? { id: holderId, name: names.get(holderId) ?? "" } : {},
+      }
     }),
   })
 }
@@ -52,7 +58,7 @@ export async function release(open: OpenMaterial, ids: readonly string[]): Promi
     await writeVersion(open, { holderIds: holderIds.filter((id) => !gone.has(id)) }, number)
   await tx.materialCopy.updateMany({
     where: { materialId: material.id, holderId: { in: [...ids] }, outAt: null },
-    data: { holderId: null, holderName: "" },
+    data: { holderId: null, givenTo: {} },
   })
   await auditMaterial(open, "material.release", { people: ids.length })
 }

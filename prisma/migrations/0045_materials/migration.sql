@@ -72,7 +72,7 @@ CREATE TABLE "MaterialCopy" (
     "number" INTEGER NOT NULL,
     "version" INTEGER NOT NULL,
     "holderId" TEXT,
-    "holderName" TEXT NOT NULL DEFAULT '',
+    "givenTo" JSONB NOT NULL DEFAULT '{}',
     "outAt" TIMESTAMPTZ(3),
     "backAt" TIMESTAMPTZ(3),
     "broughtBy" TEXT NOT NULL DEFAULT '',

@@ -43,7 +43,7 @@ test("a paper is counted, read on a phone, handed out by number and collected wi
   await pressButton(page, "记为已印制")
   await seeText(page, "发出 0 份")
 
-  const [holder] = await rows<{ holderId: string; holderName: string }>(
+  const [holder] = await rows<{ holderId: string; givenTo: { name: string } }>(
     `select * from "MaterialCopy" where number = 42`,
   )
   const { phone } = await phoneOf(eventId, holder?.holderId ?? "")
@@ -98,7 +98,7 @@ test("a paper is counted, read on a phone, handed out by number and collected wi
   await expect.poll(() => rows(missing)).toEqual([{ number: 42 }])
 
   await page.reload()
-  await page.getByRole("row", { name: new RegExp(`042.*${holder?.holderName}.*座`) }).waitFor()
+  await page.getByRole("row", { name: new RegExp(`042.*${holder?.givenTo.name}.*座`) }).waitFor()
   await pressButton(page, "签字负责追回")
   await sendDialog(page, { reason: "已联系本人，下午送回" })
   await seeText(page, "签字：已联系本人")

@@ -225,7 +225,10 @@ test("readers get a page that was drawn once with their own name, keep their not
 })
 
 test("a substitute takes over the papers and the number, an undo gives them back, and coverage fills and releases the same", async () => {
-  const { eventId, organiser, save, paper, setState, idOf, asked, desk, confirm } = await office()
+  const { eventId, organiser, meetingId, save, paper, setState, idOf, asked, desk, confirm } = await office()
+  // A deputy cannot send a substitute.
+  await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
+  await db().meetingScope.create({ data: { meetingId, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } })
   const plain = accepted(await save({ title: "议程" })).materialId
   const numbered = accepted(await save({ title: "候选人介绍", number: 2, form: "numbered" })).materialId
   accepted(await setState(plain, "handedOut"))
@@ -241,7 +244,7 @@ test("a substitute takes over the papers and the number, an undo gives them back
     post: "副镇长",
     phone: "",
   })
-  expect(saidBy(await desk(ask), "materials.papers")).toEqual(
+  expect(saidBy((await desk(ask)).lines, "materials.papers")).toEqual(
     expect.arrayContaining([
       "从备用份中给周正补发 2 份：候选人介绍、议程",
       "王伟名下的 2 份转为备用：候选人介绍、议程",

@@ -26,16 +26,58 @@ const Folded = ({ title, open, children }: { title: string; open: boolean; child
   </details>
 )
 
-function Fields({ choices, material, meetingId = "", secret }: Props) {
+/** Who gets the paper, and who collects it. Until something is ticked, the audience follows the choice of a meeting. */
+function PeopleFields({ choices, material, meeting, form }: Props & { meeting: string; form: string }) {
   const t = useTranslations("materials")
-  const agendaId = useId()
-  const [meeting, setMeeting] = useState(material ? (material.meetingId ?? "") : meetingId)
-  const [form, setForm] = useState<string>(secret ? "numbered" : (material?.form ?? "printed"))
   const audience: readonly string[] = material?.audience ?? ["MEETING", ...(meeting ? [] : ["DEPUTY"])]
   const [ticked, setTicked] = useState<readonly string[] | null>(material ? audience : null)
   const collectors = choices.people.filter(
     ({ id }) => choices.staffIds.includes(id) || material?.collectorIds.includes(id),
   )
+  return (
+    <>
+      <FieldGroup legend={t("fields.audience")} least={150}>
+        {AUDIENCES.filter((kind) => kind !== "MEETING" || meeting !== "").map((kind) => {
+          const chosen = ticked ?? audience
+          return (
+            <CheckField
+              key={kind}
+              name="audience[]"
+              value={kind}
+              label={t(`audiences.${kind}`)}
+              checked={chosen.includes(kind)}
+              onChange={({ target }) =>
+                setTicked(target.checked ? [...chosen, kind] : chosen.filter((other) => other !== kind))
+              }
+            />
+          )
+        })}
+      </FieldGroup>
+      <Folded title={t("readers")} open={Boolean(material?.readerIds.length)}>
+        <TickGroups name="readerIds" legend={t("column.group")} things={choices.people} given={material?.readerIds} />
+      </Folded>
+      {form === "numbered" ? (
+        <Folded title={t("collectors")} open>
+          <p className="mt-0 mb-1 text-[13px] text-ink-2">{t("fields.collectorsHint")}</p>
+          {collectors.length > 0 ? (
+            <TickGroups
+              name="collectorIds"
+              legend={t("fields.staffGroup")}
+              things={collectors}
+              given={material?.collectorIds}
+            />
+          ) : null}
+        </Folded>
+      ) : null}
+    </>
+  )
+}
+
+function Fields({ choices, material, meetingId = "", secret }: Props) {
+  const t = useTranslations("materials")
+  const agendaId = useId()
+  const [meeting, setMeeting] = useState(material ? (material.meetingId ?? "") : meetingId)
+  const [form, setForm] = useState<string>(secret ? "numbered" : (material?.form ?? "printed"))
   return (
     <>
       {secret ? null : (
@@ -115,39 +157,7 @@ function Fields({ choices, material, meetingId = "", secret }: Props) {
       <datalist id={agendaId}>
         {optionsFor([...new Set(choices.meetings.find(({ id }) => id === meeting)?.agenda)], (title) => title)}
       </datalist>
-      <FieldGroup legend={t("fields.audience")} least={150}>
-        {AUDIENCES.filter((kind) => kind !== "MEETING" || meeting !== "").map((kind) => {
-          const chosen = ticked ?? audience
-          return (
-            <CheckField
-              key={kind}
-              name="audience[]"
-              value={kind}
-              label={t(`audiences.${kind}`)}
-              checked={chosen.includes(kind)}
-              onChange={({ target }) =>
-                setTicked(target.checked ? [...chosen, kind] : chosen.filter((other) => other !== kind))
-              }
-            />
-          )
-        })}
-      </FieldGroup>
-      <Folded title={t("readers")} open={Boolean(material?.readerIds.length)}>
-        <TickGroups name="readerIds" legend={t("column.group")} things={choices.people} given={material?.readerIds} />
-      </Folded>
-      {form === "numbered" ? (
-        <Folded title={t("collectors")} open>
-          <p className="mt-0 mb-1 text-[13px] text-ink-2">{t("fields.collectorsHint")}</p>
-          {collectors.length > 0 ? (
-            <TickGroups
-              name="collectorIds"
-              legend={t("fields.staffGroup")}
-              things={collectors}
-              given={material?.collectorIds}
-            />
-          ) : null}
-        </Folded>
-      ) : null}
+      <PeopleFields choices={choices} material={material} meeting={meeting} form={form} />
     </>
   )
 }
