@@ -22,9 +22,9 @@ export type Area = (typeof AREAS)[number]
 
 /**
  * "event": what the list of events shows. "meeting": one small meeting, whose event the user never meets. "office": the office's
- * own standing container.
+ * own standing container. "visit": a reception or an inspection, whose event the user never meets either.
  */
-export const EVENT_KINDS = ["event", "meeting", "office"] as const
+export const EVENT_KINDS = ["event", "meeting", "office", "visit"] as const
 export type EventKind = (typeof EVENT_KINDS)[number]
 
 /** The id of the one event of the kind "office", which holds the office's duty roster, contingency plans and incidents. */
@@ -111,6 +111,9 @@ export type EventHead = {
 
 /** Whether the event only carries one small meeting. Its users meet neither the event nor its versions. */
 export const isSmallMeeting = ({ kind }: Pick<EventHead, "kind">): boolean => kind === "meeting"
+
+/** Whether the event only carries a visit (lib/visits). It has no meetings and is never published. */
+export const isVisit = ({ kind }: Pick<EventHead, "kind">): boolean => kind === "visit"
 
 /** The actor's membership in an event, with the areas of a clerk. Null when the actor is not a member. */
 export type Membership = { areas: readonly string[] } | null

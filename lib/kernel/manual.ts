@@ -26,6 +26,8 @@ export const MANUAL_PAGES = [
   "tasks",
   "buses",
   "meals",
+  "costs",
+  "visits",
   "duty",
   "cars",
   "car-register",

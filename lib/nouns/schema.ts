@@ -2,6 +2,7 @@ import type { CheckSet, MendPages } from "@/lib/findings/schema"
 import type { Tables } from "@/lib/kernel/tables/table"
 import type { StepArea } from "@/lib/undo-steps/schema"
 import type { AfterRestore, Turn } from "@/lib/undo-steps/store/turn"
+import type { OfficeCalendar } from "./schema/calendar"
 import type { OnChange } from "./schema/change"
 import type { Coverage } from "./schema/coverage"
 import type { Facts } from "./schema/facts"
@@ -39,6 +40,9 @@ export type Noun = {
 
   /** What waits for a user: the list on the first screen, and the counts in the menu. */
   readonly waiting?: Later<{ readonly waiting: Waiting }>
+
+  /** What it has in the office's calendar beside meetings and bookings: on Today, and in the weekly list. */
+  readonly calendar?: Later<{ readonly calendar: OfficeCalendar }>
 
   /** Its lines on the page of a meeting. */
   readonly meetingLines?: Later<MeetingLines>

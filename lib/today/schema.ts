@@ -13,6 +13,8 @@ export type CalendarEntry = Interval & {
   readonly isMeal: boolean
   /** The persons named in a booking. */
   readonly personIds: readonly string[]
+  /** The page of an entry that is neither a meeting nor a booking. */
+  readonly href?: string
 }
 
 /** What takes a leader's time. `title` is "" where the reader may not see it. */

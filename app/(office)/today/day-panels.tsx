@@ -8,7 +8,8 @@ import type { Today } from "@/lib/today/queries/today"
 import { type CalendarLine, inLanes } from "@/lib/today/rules"
 
 /** Where a line of the calendar leads. Door staff go to the check-in. */
-export function placeOf({ id, eventId, parallel }: CalendarLine, day: string, keepsDoors: boolean): string {
+export function placeOf({ id, eventId, parallel, href }: CalendarLine, day: string, keepsDoors: boolean): string {
+  if (href) return href
   if (eventId === null) return `/rooms/bookings/${id}`
   if (keepsDoors) return `/events/${eventId}/attendance`
   return parallel > 1 ? `/events/${eventId}/schedule?day=${day}` : `/meetings/${id}`

@@ -9,7 +9,7 @@ import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/accounts/store/delegates"
 import { meetingsCameTo } from "@/lib/attendance/queries/own"
 import { carsInUse } from "@/lib/cars/queries/own"
-import { isSmallMeeting } from "@/lib/events/schema"
+import { isSmallMeeting, isVisit } from "@/lib/events/schema"
 import { changesSince, ownPart } from "@/lib/itineraries/queries/own"
 import { publishedKinds } from "@/lib/itineraries/queries/published-hall"
 import { startsOf } from "@/lib/itineraries/rules/change-words"
@@ -108,7 +108,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       ) : null}
       {hasCars && event.kind === "office" ? carsLink : null}
       {delegate.actsForUnit ? <PageLink href={`/p/${link}/unit`}>{t("forUnit")}</PageLink> : null}
-      {version === null && event.kind !== "office" ? (
+      {version === null && event.kind !== "office" && !isVisit(event) ? (
         <EmptyState title={t("notYet")}>{t("notYetBody")}</EmptyState>
       ) : null}
       {version && days.length === 0 ? <EmptyState title={t("nothing")}>{t("nothingBody")}</EmptyState> : null}

@@ -1,5 +1,5 @@
 import type { Actor } from "@/lib/kernel/actor"
-import { keptBodies } from "@/lib/people/queries/joinable"
+import { keptBodies, NO_GUEST } from "@/lib/people/queries/joinable"
 import { db, type Tx } from "@/lib/platform/db"
 
 /** People the actor may add to a booking or appointment: those of their events and bodies, or everybody for administrators. */
@@ -31,7 +31,7 @@ export async function findPeople(actor: Actor, text: string, most = 30): Promise
   if (actor.kind === "delegate") return []
   const like = { contains: text.trim(), mode: "insensitive" as const }
   return db().person.findMany({
-    where: { AND: [within(actor), text.trim() === "" ? {} : { OR: [{ name: like }, { unit: like }] }] },
+    where: { AND: [within(actor), NO_GUEST, text.trim() === "" ? {} : { OR: [{ name: like }, { unit: like }] }] },
     orderBy: [{ name: "asc" }, { id: "asc" }],
     select: { id: true, name: true, unit: true, post: true },
     take: most,

@@ -11,6 +11,7 @@ import { carAccounts } from "./parts/car-accounts"
 import { cars } from "./parts/cars"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
+import { sessionCosts } from "./parts/costs"
 import { directory } from "./parts/directory"
 import { lastSession } from "./parts/last-session"
 import { lodging } from "./parts/lodging"
@@ -19,6 +20,7 @@ import { premises } from "./parts/premises"
 import { sessionPapers } from "./parts/session-papers"
 import { thisWeek } from "./parts/this-week"
 import { veterans } from "./parts/veterans"
+import { visits } from "./parts/visits"
 
 /** Each part may use what those before it have made. To add one, write its file in parts/ and name it here. */
 const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
@@ -34,6 +36,8 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   cars,
   carAccounts,
   veterans,
+  sessionCosts,
+  visits,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

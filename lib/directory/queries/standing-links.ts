@@ -110,7 +110,7 @@ export async function standingLinkByToken(token: string): Promise<OpenedLink | n
   return { id, createdAt, personId, name: holder.name, reach: await reachOf(link, db()) }
 }
 
-/** A filter for the events of a link that are known outside the office: published, or announced by a notice to `place`. The office's duty needs neither. */
+/** A filter for the events of a link that are known outside the office: published, or announced by a notice to `place`. The office's duty and visits need neither. */
 const announcedTo = (
   { reach, personId }: OpenedLink,
   place: Prisma.ParticipationWhereInput,
@@ -121,6 +121,7 @@ const announcedTo = (
     { versions: { some: { number: { not: null } } }, participations: { some: place } },
     { participations: { some: { ...place, receipts: { some: {} } } } },
     ...(personId ? [{ kind: "office", participations: { some: { AND: [place, servingOffice()] } } }] : []),
+    ...(personId ? [{ visit: { cancelledAt: null }, participations: { some: place } }] : []),
   ],
 })
 

@@ -8,6 +8,7 @@ import { planFormat } from "@/lib/itineraries/schema/plan"
 import { type Actor, actorId, isOfficer } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { kindRules, MEETING_KINDS } from "@/lib/meetings/schema/kinds"
+import type { OfficeEntry } from "@/lib/nouns/schema/calendar"
 import { db } from "@/lib/platform/db"
 import { roomsFor } from "@/lib/venues/queries/rooms"
 import { foldMeetings, type Heading, type SessionMeeting } from "../rules/weekly/fold"
@@ -64,6 +65,29 @@ export async function weeklyItems(
     ),
   ]
 }
+
+/** An entry of another noun as the week lists it. */
+export const weeklyItemOf = (
+  { id, from, to, title, place, people, leaderName, requested }: OfficeEntry,
+  t: Say<"bookings">,
+): WeeklyItem => ({
+  id,
+  from,
+  to,
+  title,
+  places: [place],
+  people: peopleWords(
+    people.map(({ name }) => ({ name, required: true })),
+    t,
+  ),
+  chair: leaderName,
+  requested,
+  note: "",
+  session: "",
+  confidential: false,
+  draft: false,
+  contested: false,
+})
 
 const PEOPLE_NAMED = 6
 

@@ -1,28 +1,39 @@
 import type { UserActor } from "@/lib/kernel/actor"
+import type { Interval } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import type { OfficeEntry } from "@/lib/nouns/schema/calendar"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { provisionalYears, workingDay } from "@/lib/office/rules/working-day"
 import { aside } from "@/lib/platform/aside"
 import { wordsFor } from "@/lib/platform/messages"
-import { weeklyItems } from "../queries/weekly"
+import { weeklyItemOf, weeklyItems } from "../queries/weekly"
 import { minutesOfDay, weekOf } from "../rules/weekly/week-days"
 import { weeklyDocument } from "../rules/weekly/weekly-list"
 import { weeklySheet } from "../rules/weekly/weekly-sheet"
 import type { WeeklyAsk, WeeklyDocument } from "../schema/weekly"
 
-/** 一周会议安排 as this reader may see it. */
+/** The week that holds a day, from Monday to Sunday in the office's zone. */
+export async function weekAround(day: string): Promise<Interval> {
+  const { zone } = await officeSettingsOf()
+  const days = weekOf(day)
+  return { from: minutesOfDay(days[0] ?? day, zone).from, to: minutesOfDay(days[6] ?? day, zone).to }
+}
+
+/** 一周会议安排 as this reader may see it. `others`: what later nouns have in that week (`officeEntries`). */
 export async function weeklyListFor(
   actor: UserActor,
   ask: WeeklyAsk,
   { now, locale }: { now: Date; locale: Locale },
+  others: readonly OfficeEntry[] = [],
 ): Promise<WeeklyDocument> {
   const { zone, name, ownDays } = await officeSettingsOf()
   const t = wordsFor(locale, "bookings")
   const days = weekOf(ask.day)
-  const from = minutesOfDay(days[0] ?? "", zone).from
-  const to = minutesOfDay(days[6] ?? "", zone).to
-  const items = await weeklyItems(actor, { from, to, sessions: ask.sessions === "1" }, t)
+  const items = [
+    ...(await weeklyItems(actor, { ...(await weekAround(ask.day)), sessions: ask.sessions === "1" }, t)),
+    ...others.filter(({ isMeal }) => !isMeal).map((entry) => weeklyItemOf(entry, t)),
+  ]
   const workdays = Object.fromEntries(days.map((day) => [day, workingDay(day, ownDays).works]))
   const list = weeklyDocument(items, { ...ask, office: name, zone, locale, now, t, workdays })
   const years = provisionalYears(days[0] ?? ask.day, days[6] ?? ask.day, ownDays)
@@ -40,8 +51,9 @@ export async function weeklyFile(
   actor: UserActor,
   ask: WeeklyAsk,
   when: { now: Date; locale: Locale },
+  others: readonly OfficeEntry[] = [],
 ): Promise<WeeklyFile> {
-  const data = await weeklyListFor(actor, ask, when)
+  const data = await weeklyListFor(actor, ask, when, others)
   const name = [data.head.title, data.head.subtitle.split(" · ")[0], data.head.draft].filter(Boolean).join(" ")
   const fileName = `${name}.${ask.format}`
   if (ask.format === "pdf")

@@ -12,11 +12,11 @@ export const visibleEvents = (actor: Actor): Prisma.EventWhereInput =>
   maySeeEvent(actor, null) ? {} : { members: { some: { userId: idOf(actor) } } }
 
 /** Titles of the events this actor may see, latest first. */
-export const eventTitles = (actor: Actor): Promise<{ id: string; title: string }[]> =>
+export const eventTitles = (actor: Actor): Promise<{ id: string; title: string; kind: string }[]> =>
   db().event.findMany({
     where: { ...visibleEvents(actor), kind: { not: "office" } },
     orderBy: LATEST_FIRST,
-    select: { id: true, title: true },
+    select: { id: true, title: true, kind: true },
   })
 
 /** The number of archived events this actor may see. */

@@ -1,8 +1,25 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import { columnList, rowsInFile } from "@/lib/kernel/tables/selection"
 import { fileColumnsOf, inFileOrder, type Rows, type Tables } from "@/lib/kernel/tables/table"
+import type { Facts } from "@/lib/nouns/schema/facts"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 
 type ByTable<Value> = Readonly<Record<string, Value>>
+
+/** For each table, the columns that any of these facts read. */
+export function columnsRead(tables: Tables, facts: readonly Pick<Facts, "reads">[]): Record<string, string[]> {
+  const asked = groupedBy(
+    facts.flatMap(({ reads }) => Object.entries(reads)),
+    ([name]) => name,
+  )
+  const entries = Object.entries(tables).map(([name, table]): [string, string[]] => {
+    const all = fileColumnsOf(table).map((column) => column.name)
+    const columns = (asked.get(name) ?? []).flatMap(([, wanted]) => (wanted === "all" ? all : wanted))
+    const revision = /\brevision\b/.test(table.internal ?? "") ? ["revision"] : []
+    return [name, [...new Set([...columns, ...revision])]]
+  })
+  return Object.fromEntries(entries.filter(([name]) => asked.has(name)))
+}
 
 /**
  * The rows of an event as its file holds them, read in one statement so that all are of one moment. `tables`: those of all nouns.

@@ -26,7 +26,7 @@ export async function copySources(actor: Actor, eventId: string, from: string | 
   const access = await eventFor(actor, eventId)
   if (!access || !mayEditArea(actor, access.membership, "people")) return null
   const rows = await db().event.findMany({
-    where: { id: { not: eventId }, kind: { not: "office" } },
+    where: { id: { not: eventId }, kind: { notIn: ["office", "visit"] } },
     select: {
       id: true,
       title: true,

@@ -18,13 +18,23 @@ async function eventsWithPersonalData(tx: Tx, actor: Actor): Promise<Prisma.Even
   return { id: { in: await eventsAllowing(actor, maySeePersonalData, tx) } }
 }
 
+const AS_GUEST: Prisma.ParticipationWhereInput = { category: "INVITED", event: { kind: "visit" } }
+/** A filter for everybody but those who are known only as guests of a visit. */
+export const NO_GUEST: Prisma.PersonWhereInput = {
+  OR: [
+    { participations: { none: AS_GUEST } },
+    { participations: { some: { NOT: AS_GUEST } } },
+    { memberships: { some: {} } },
+  ],
+}
+
 /**
  * The persons whom the actor may put on a further list: those whose details the actor can read already in an event or
  * a body, and the actor's own.
  * Knowing a name and a phone number is not enough. Anybody else is entered as a new person, without a hint that they are known.
  */
 export async function joinablePersons(tx: Tx, actor: Actor): Promise<Prisma.PersonWhereInput> {
-  if (maySeePersonalData(actor, null)) return {}
+  if (maySeePersonalData(actor, null)) return { AND: NO_GUEST }
   const event = await eventsWithPersonalData(tx, actor)
   const entered = await tx.enteredAttendance.groupBy({ by: ["eventId"] })
   const sources = await tx.event.findMany({
@@ -35,6 +45,7 @@ export async function joinablePersons(tx: Tx, actor: Actor): Promise<Prisma.Pers
   const left = { attendance: { some: { eventId: { in: sources.map(({ id }) => id) } } }, participations: { none: {} } }
   const inKeptBody = { memberships: { some: { body: keptBodies(actor) } } }
   return {
+    AND: NO_GUEST,
     OR: [{ participations: { some: { event } } }, left, inKeptBody, { users: { some: { id: actorId(actor) } } }],
   }
 }

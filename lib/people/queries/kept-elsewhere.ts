@@ -17,7 +17,7 @@ export async function keptElsewhere(
   const uses = await tx.$queryRaw<{ eventId: string; personIds: string[] }[]>`
     SELECT p."eventId", array_agg(p."personId") AS "personIds"
     FROM "Participation" p JOIN "Event" e ON e.id = p."eventId"
-    WHERE p."personId" = ANY(${[...personIds]}) AND e.id <> ${eventId} AND e."archivedAt" IS NULL AND e.kind <> 'office'
+    WHERE p."personId" = ANY(${[...personIds]}) AND e.id <> ${eventId} AND e."archivedAt" IS NULL AND e.kind NOT IN ('office', 'visit')
     GROUP BY p."eventId"`
   const userId = actor.kind === "user" ? actor.id : ""
   const memberships = await tx.eventMember.findMany({

@@ -1,8 +1,6 @@
-import { readEventRows } from "@/lib/events/queries/rows"
+import { columnsRead, readEventRows } from "@/lib/events/queries/rows"
 import type { EventHead } from "@/lib/events/schema"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
-import { fileColumnsOf, type Tables } from "@/lib/kernel/tables/table"
 import { TABLES } from "@/lib/nouns/tables"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { clock } from "@/lib/platform/clock"
@@ -11,22 +9,7 @@ import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
 import { type EventSnapshot, FACTS, snapshotBegun } from "../rules/registry"
 
-/** For each table, the columns that any noun reads. */
-function columnsRead(tables: Tables): Record<string, string[]> {
-  const asked = groupedBy(
-    FACTS.flatMap(({ reads }) => Object.entries(reads)),
-    ([name]) => name,
-  )
-  const entries = Object.entries(tables).map(([name, table]): [string, string[]] => {
-    const all = fileColumnsOf(table).map((column) => column.name)
-    const columns = (asked.get(name) ?? []).flatMap(([, wanted]) => (wanted === "all" ? all : wanted))
-    const revision = /\brevision\b/.test(table.internal ?? "") ? ["revision"] : []
-    return [name, [...new Set([...columns, ...revision])]]
-  })
-  return Object.fromEntries(entries.filter(([name]) => asked.has(name)))
-}
-
-const COLUMNS = columnsRead(TABLES)
+const COLUMNS = columnsRead(TABLES, FACTS)
 const WHERE: Record<string, string> = Object.assign({}, ...FACTS.map(({ where }) => where))
 
 /** What all checks read of an event in the database. Callers check permissions. */

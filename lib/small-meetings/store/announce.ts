@@ -1,4 +1,5 @@
 import { type EventHead, isSmallMeeting } from "@/lib/events/schema"
+import { admit } from "@/lib/events/store/admit"
 import { lockDraft } from "@/lib/events/store/draft"
 import { draftPlan } from "@/lib/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished } from "@/lib/itineraries/queries/versions"
@@ -12,7 +13,6 @@ import { writeProposal } from "@/lib/publishing/store/propose"
 import { publish } from "@/lib/publishing/store/publish"
 import { checkerFor, checkerOfEvent, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
 import { differsFrom } from "../rules/unsent"
-import { admit } from "./admit"
 import { finishNoticeTask } from "./key-tasks"
 
 /** `people`: how many were told. `checkerName`: whom it went to first; "" = nobody. */

@@ -1,4 +1,5 @@
 import { enlistPersons } from "@/lib/directory/store/enlist"
+import { admit } from "@/lib/events/store/admit"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -12,7 +13,6 @@ import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/tasks/schema"
 import { openTasks, writeTasks } from "@/lib/tasks/store/write"
 import { possibleOwners } from "../queries/start"
 import type { MeetingForm } from "../schema"
-import { admit } from "./admit"
 import { enterPerson } from "./write-people"
 
 /** The place of an account on the meeting's list. An account that belongs to nobody of the directory gets a person of its name. */

@@ -2,14 +2,23 @@ import { bookingDtos } from "@/lib/bookings/queries/dto"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { pick } from "@/lib/kernel/pick"
 import { kindRules } from "@/lib/meetings/schema/kinds"
+import { NOUNS } from "@/lib/nouns/list"
+import type { OfficeEntry } from "@/lib/nouns/schema/calendar"
 import { db } from "@/lib/platform/db"
 import type { CalendarEntry } from "../schema"
 
-/** The meetings of the actor's events and the confirmed bookings of a period, by time. */
+/** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
+export async function officeEntries(actor: UserActor, period: Interval): Promise<OfficeEntry[]> {
+  const lists = await Promise.all(NOUNS.map(async (noun) => (await noun.calendar?.())?.calendar(actor, period) ?? []))
+  return lists.flat()
+}
+
+/** The meetings of the actor's events, the confirmed bookings and the office's other entries of a period, by time. */
 export async function calendarOf(actor: UserActor, { from, to }: Interval): Promise<CalendarEntry[]> {
   const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
-  const [meetings, bookings, rooms] = await Promise.all([
+  const [meetings, bookings, rooms, others] = await Promise.all([
     db().meeting.findMany({
       where: { ...touching, cancelledAt: null, event: { archivedAt: null, ...visibleEvents(actor) } },
       select: {
@@ -26,6 +35,7 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval): Prom
     }),
     bookingDtos(actor, { ...touching, status: "CONFIRMED" }),
     db().room.findMany({ select: { id: true, name: true } }),
+    officeEntries(actor, { from, to }),
   ])
   const roomNames = new Map<string | null, string>(rooms.map(({ id, name }) => [id, name]))
   const ofMeetings = meetings.flatMap(({ startsAt, endsAt, roomId, kind, parent, ...meeting }): CalendarEntry[] => {
@@ -47,5 +57,14 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval): Prom
       personIds: booking.people.map(({ personId }) => personId),
     }),
   )
-  return [...ofMeetings, ...ofBookings].sort((a, b) => a.from - b.from)
+  const ofOthers = others.map(
+    (entry): CalendarEntry => ({
+      ...pick(entry, ["id", "title", "from", "to", "isMeal", "href"]),
+      room: entry.place,
+      eventId: null,
+      heading: null,
+      personIds: entry.people.map(({ personId }) => personId),
+    }),
+  )
+  return [...ofMeetings, ...ofBookings, ...ofOthers].sort((a, b) => a.from - b.from)
 }

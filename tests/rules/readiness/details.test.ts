@@ -14,6 +14,7 @@ import { cleanDay, DAY_FAULTS } from "./day-faults"
 import { FAULTS } from "./faults"
 import { cleanLodging, LODGING_FAULTS } from "./lodging-faults"
 import { cleanMaterials, MATERIAL_FAULTS } from "./material-faults"
+import { cleanMoney, MONEY_FAULTS } from "./money-faults"
 import { cleanNotices, NOTICE_FAULTS } from "./notice-faults"
 import { cleanSchedule, SCHEDULE_FAULTS } from "./schedule-faults"
 import { cleanSeats, SEAT_FAULTS, seatFacts } from "./seat-faults"
@@ -55,6 +56,7 @@ const GROUNDS = [
     (facts) => facts,
   ),
   ground("materials", cleanMaterials, MATERIAL_FAULTS, (event) => event, 1),
+  ground("money", cleanMoney, MONEY_FAULTS, (money) => money),
   ground("notices", cleanNotices, NOTICE_FAULTS, (event) => event),
   ground("schedule", cleanSchedule, SCHEDULE_FAULTS, (schedule) => schedule),
   ground("seats", cleanSeats, SEAT_FAULTS, seatFacts),

@@ -9,6 +9,7 @@ import { loadLivingDemo } from "@/lib/cli/demo/living"
 import { must } from "@/lib/cli/demo/must"
 import { bodyIdOf } from "@/lib/cli/demo/office"
 import { type DemoAccess, demoUsers } from "@/lib/cli/demo-data"
+import { costsFor } from "@/lib/costs/queries/costs"
 import { bodyLines } from "@/lib/directory/queries/body-pages"
 import { unitsPage } from "@/lib/directory/queries/units"
 import { directoryView } from "@/lib/directory/schema/asks"
@@ -34,6 +35,7 @@ import { myTasks } from "@/lib/tasks/queries/tasks"
 import { todayFor } from "@/lib/today/queries/today"
 import { callListFor } from "@/lib/units/queries/calls"
 import { roundsPage } from "@/lib/veterans/queries/pages"
+import { visitList } from "@/lib/visits/queries/list"
 import { votingFor } from "@/lib/votes/queries"
 import { freshDatabase } from "@/tests/support/database"
 
@@ -133,6 +135,18 @@ test("the coming session has 150 people lodged, and nobody without a bed", async
   const [coming] = await eventsOf(as("ORGANISER"), false)
   const { lodging } = must("lodging", (await lodgingFor(as("ORGANISER"), coming.id, clock.now())) ?? undefined)
   expect([lodging.needs.length, lodging.stays.length]).toEqual([150, 150])
+})
+
+test("visits are settled, waiting and approved, and last year's costs are settled", async () => {
+  const actor = as("ORGANISER")
+  const lists = await Promise.all([visitList(actor, "open", 1), visitList(actor, "closed", 1)])
+  expect(lists.flatMap(({ lines }) => lines.map(({ state, visitors }) => `${state} ${visitors}`))).toEqual([
+    "asked 3",
+    "approved 8",
+    "settled 4",
+  ])
+  const desks = await Promise.all((await eventsOf(actor, false)).map(({ id }) => costsFor(actor, id)))
+  expect(desks.map((desk) => desk?.costs?.signed.settlement?.lines.at(-1)?.kind)).toEqual([undefined, "correction"])
 })
 
 test("nothing waits to be sent, and loading again changes nothing", async () => {

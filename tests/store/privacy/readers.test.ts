@@ -60,6 +60,8 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "app/(office)/cars/register/[tripId]/page.tsx": "a trip belongs to no event; tried in tests/store/car-accounts",
   "GET /s/[token]/driver": "an empty page; what a driver fetches is tried in tests/store/car-accounts",
   "GET /s/[token]/allowance": "an allowance belongs to no event; tried in tests/store/car-accounts",
+  "app/(office)/visits/[eventId]/page.tsx": "only of a visit; its readers are tried in tests/store/visits",
+  "GET /api/events/[eventId]/documents/visit": "only of a visit; its readers are tried in tests/store/visits",
   "GET /metrics": "figures of the server",
   "GET /check-in": "an empty page; what a door fetches is tried in tests/store/attendance",
   "app/(office)/rooms/bookings/[bookingId]/page.tsx": "a booking belongs to no event; tried in tests/store/bookings",
@@ -75,6 +77,7 @@ beforeAll(async () => {
   event = await eventWithSecrets()
   vi.spyOn(clock, "now").mockImplementation(() => later(10))
   await db().session.createMany({ data: Object.values(event.users).map(({ id }) => ({ id, userId: id })) })
+  await db().costAccount.create({ data: { eventId: event.params.eventId, meetingClass: 1 } })
   await db().user.updateMany({ data: { mustChangePassword: false } })
 })
 

@@ -18,6 +18,7 @@ import { seatingInputs } from "./inputs-seating"
 import { smallMeetingInputs } from "./inputs-small-meetings"
 import { startInputs } from "./inputs-start"
 import { veteranInputs } from "./inputs-veterans"
+import { visitInputs } from "./inputs-visits"
 import type { Visitor } from "./world"
 
 /**
@@ -49,6 +50,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...seatingInputs,
   ...roomInputs,
   ...smallMeetingInputs,
+  ...visitInputs,
   ...otherInputs,
   ...dayInputs,
   ...readinessInputs,

@@ -16,6 +16,7 @@ import { NAME_LINE_LIMITS } from "@/lib/cli/files/name-lines"
 import { MOST as MOST_ON_ROSTRUM } from "@/lib/cli/rostrum"
 import { PLAN_FILE_LIMITS } from "@/lib/cli/seat/plan-file"
 import { MOST_AT_ONCE } from "@/lib/conflicts/rules/crowds"
+import { MOST_CORRECTIONS, MOST_COST_ITEMS, MOST_QUOTAS } from "@/lib/costs/schema"
 import { MOST_PICKED } from "@/lib/directory/schema/asks"
 import { MOST_SHIFTS } from "@/lib/duty/store/write"
 import { COMMAND_LIMITS, PAGE_LIMITS } from "@/lib/event-file/rules/bulk"
@@ -52,6 +53,7 @@ import { MOST_RECEIPT_LINES } from "@/lib/units/queries/units"
 import { MAX_ROW, MAX_SEATS } from "@/lib/venues/rules/check/limits"
 import { MOST_ROUND_DAYS, MOST_TEAMS } from "@/lib/veterans/schema/round"
 import { MOST_VETERANS } from "@/lib/veterans/schema/veteran"
+import * as visits from "@/lib/visits/schema"
 
 /** A line of docs/limits.md. Every figure comes from the constant that the code obeys. */
 export type InputLimit = { input: string; size?: string; rows?: string; nesting?: string; rate?: string }
@@ -160,6 +162,15 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "Buses", rows: n`${MOST_BUSES} in an event, with ${MOST_BUS_SEATS} seats each` },
     { input: "Sittings of meals", rows: n`${MOST_SITTINGS} in an event` },
     { input: "Letters", rows: n`${MOST_LETTERS} in an event` },
+    {
+      input: "Costs",
+      rows: n`${MOST_COST_ITEMS} items and ${MOST_CORRECTIONS} corrections in an event, ${MOST_QUOTAS} quotas`,
+    },
+    {
+      input: "A visit",
+      size: `${visits.LARGEST_LETTER_MB} MB for the scan of its letter`,
+      rows: n`${visits.MOST_VISIT_PEOPLE} people, ${visits.MOST_STOPS} rows of programme, ${visits.MOST_VISIT_RIDES} rides; ${visits.MOST_STANDARDS} standards in the office`,
+    },
     { input: "Incidents", rows: n`${MOST_INCIDENTS} in an event, ${MOST_LINES} lines in each` },
     {
       input: "The handbook",

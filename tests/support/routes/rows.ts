@@ -108,6 +108,8 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /p/[link]/tasks": { stranger: 404, params: { link } },
   "POST /p/[link]/tasks": { stranger: 404, params: { link } },
   "GET /p/[link]/tasks.ics": { stranger: 404, params: { link }, unrecorded: "the person's own calendar" },
+  "GET /api/events/[eventId]/documents/costs": { stranger: 401, params: { eventId }, search: "?paper=budget" },
+  "GET /api/events/[eventId]/documents/visit": { stranger: 401, params: { eventId }, search: "?paper=plan" },
   "GET /api/events/[eventId]/documents/duty": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/lodging": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/buses": { stranger: 401, params: { eventId } },

@@ -4,7 +4,7 @@ import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { eventFor } from "@/lib/events/queries/access"
 import { containedMeeting } from "@/lib/events/queries/container"
-import { OFFICE_ID } from "@/lib/events/schema"
+import { isVisit, OFFICE_ID } from "@/lib/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { PlainFrame } from "../../desk-frame"
 import { EventFrame } from "../../event-frame"
@@ -24,6 +24,8 @@ export default async function EventLayout({ children, params }: Props) {
   if (eventId === OFFICE_ID) redirect("/duty")
   const access = await eventFor(actor, eventId)
   if (!access) notFound()
+  if (isVisit(access.event))
+    return <PlainFrame wayBack={{ href: `/visits/${eventId}`, title: access.event.title }}>{children}</PlainFrame>
   const meeting = await containedMeeting(access.event.id)
   if (meeting !== undefined) {
     const wayBack = meeting

@@ -7,6 +7,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { containedMeeting } from "@/lib/events/queries/container"
 import { eventDays } from "@/lib/events/rules/event-days"
+import { isVisit } from "@/lib/events/schema"
 import { waitingFor } from "@/lib/inbox/queries/waiting"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -33,6 +34,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
     getTranslations("overview"),
   ])
   if (!found) notFound()
+  if (isVisit(found.event)) redirect(`/visits/${eventId}`)
   const small = await containedMeeting(eventId)
   if (small) redirect(`/meetings/${small.id}`)
   const { event, findings, hasMeetings, version } = found

@@ -6,13 +6,14 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { shiftDay } from "@/lib/documents/rules/weekly/week-days"
 import { CONFIDENTIAL_CHOICES, weeklyAsk } from "@/lib/documents/schema/weekly"
-import { weeklyListFor } from "@/lib/documents/store/weekly"
+import { weekAround, weeklyListFor } from "@/lib/documents/store/weekly"
 import { mayTakeFiles } from "@/lib/events/policy"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { officeEntries } from "@/lib/today/queries/calendar"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("bookings"))("tabs.weekList") }
@@ -36,7 +37,8 @@ export default async function WeekListPage({
   const today = dayOf(now, zone)
   const read = weeklyAsk.safeParse(given)
   const ask = read.success ? read.data : weeklyAsk.parse({ day: today })
-  const list = await weeklyListFor(actor, ask, { now, locale: locale as Locale })
+  const others = await officeEntries(actor, await weekAround(ask.day))
+  const list = await weeklyListFor(actor, ask, { now, locale: locale as Locale }, others)
   const href = (change: Partial<typeof ask>, base = BASE) => `${base}?${new URLSearchParams({ ...ask, ...change })}`
   const move = (days: number, label: string, sign: string) => (
     <Link href={href({ day: shiftDay(ask.day, days) })} aria-label={label} title={label} className={buttonClass()}>

@@ -1,6 +1,6 @@
 import { recordHandOut } from "@/lib/audit/store"
 import { weeklyAsk } from "@/lib/documents/schema/weekly"
-import { weeklyFile } from "@/lib/documents/store/weekly"
+import { weekAround, weeklyFile } from "@/lib/documents/store/weekly"
 import { mayTakeFiles } from "@/lib/events/policy"
 import { disposition } from "@/lib/kernel/download-name"
 import { runAside } from "@/lib/platform/aside"
@@ -8,6 +8,7 @@ import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
+import { officeEntries } from "@/lib/today/queries/calendar"
 
 const fileAside = runAside("lib/documents/store/weekly", { weeklyFile })
 
@@ -18,10 +19,9 @@ export const GET = route({}, async (request: Request) => {
   if (!mayTakeFiles(actor)) return new Response(null, { status: 404 })
   const ask = weeklyAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
   if (!ask.success) return new Response(null, { status: 400 })
-  const { bytes, fileName, contentType } = await fileAside(actor, ask.data, {
-    now: clock.now(),
-    locale: await currentLocale(),
-  })
+  const when = { now: clock.now(), locale: await currentLocale() }
+  const others = await officeEntries(actor, await weekAround(ask.data.day))
+  const { bytes, fileName, contentType } = await fileAside(actor, ask.data, when, others)
   await recordHandOut(actor, {
     action: "weekly.export",
     subject: { kind: "weekly", id: ask.data.day, title: fileName },

@@ -8,6 +8,7 @@ import { Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/accounts/store/feed-links"
 import { mayRunEvent, maySeePersonalData } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
+import { isVisit } from "@/lib/events/schema"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { rosterPersonFor } from "@/lib/people/queries/roster"
 import { fieldText } from "@/lib/people/rules/field-text"
@@ -41,6 +42,8 @@ export default async function PersonPage({ params }: { params: Params }) {
   const { mayEdit, groups, person } = found
   const calendar = { kind: "PERSON", subjectId: person.personId } as const
   const [feeds, access] = await Promise.all([feedLinksOf(actor, calendar), eventFor(actor, eventId)])
+  const ofVisit = access !== null && isVisit(access.event)
+  const isGuest = ofVisit && person.category === "INVITED"
   const lead = [t(`category.${person.category}`), person.groupName, person.duty].filter(Boolean).join(" · ")
   return (
     <>
@@ -49,10 +52,10 @@ export default async function PersonPage({ params }: { params: Params }) {
         lead={lead}
         actions={
           <>
-            {access && mayRunEvent(actor, access.membership) ? (
+            {access && !ofVisit && mayRunEvent(actor, access.membership) ? (
               <LinkButton href={`/events/${eventId}/change?who=${person.id}`}>{t("lateChange")}</LinkButton>
             ) : null}
-            {access && maySeePersonalData(actor, access.membership) ? (
+            {access && !isGuest && maySeePersonalData(actor, access.membership) ? (
               <LinkButton href={`/directory/people/${person.personId}`}>
                 {(await getTranslations("directory"))("person.open")}
               </LinkButton>

@@ -1,13 +1,13 @@
 import { writeAudit } from "@/lib/audit/store"
-import { RUNS_EVENT } from "@/lib/events/policy"
-import { AREAS } from "@/lib/events/schema"
 import { type Actor, ROLES } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
+import { RUNS_EVENT } from "../policy"
+import { AREAS } from "../schema"
 
 /** Not "venues": that area lets a clerk change all rooms of the office. */
 const OWN_AREAS = AREAS.filter((area) => area !== "venues")
 
-/** Lets these accounts see a small meeting, and the clerks among them run it. Members stay as they are. The caller has checked the right. */
+/** Lets these accounts see a small meeting or a visit, and the clerks among them run it. Members stay as they are. The caller has checked the right. */
 export async function admit(tx: Tx, actor: Actor, eventId: string, userIds: readonly string[]): Promise<void> {
   const users = await tx.user.findMany({
     where: { id: { in: [...userIds] }, disabledAt: null, role: { in: [...ROLES] }, memberships: { none: { eventId } } },

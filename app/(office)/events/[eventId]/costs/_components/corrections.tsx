@@ -1,0 +1,58 @@
+import { useLocale, useTranslations } from "next-intl"
+import { FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextField } from "@/components/ui/field"
+import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import type { CostPart, CostStatement } from "@/lib/costs/schema"
+import { momentLabel, type Zone } from "@/lib/kernel/zoned"
+import { correctCostsAction } from "../actions"
+import { useYuan, YuanField } from "./money"
+
+type Props = {
+  eventId: string
+  settlement: CostStatement
+  parts: readonly CostPart[]
+  /** Whose subsidy can be corrected. */
+  deputies?: readonly { id: string; name: string; groupName: string }[]
+}
+
+/** Adds a correcting entry to a settled account. */
+export function CorrectionDialog({ eventId, settlement, parts, deputies = [] }: Props) {
+  const t = useTranslations("costs")
+  return (
+    <FormDialog
+      label={t("correction.open")}
+      lead={t("correction.lead")}
+      size="sm"
+      action={correctCostsAction}
+      fixed={{ eventId, after: settlement.lines.length }}
+      submit={t("correction.submit")}
+    >
+      <SelectField name="part" label={t("part")}>
+        {optionsFor(parts, (part) => t(`parts.${part}`))}
+      </SelectField>
+      {deputies.length > 0 ? (
+        <SelectField name="participationId" label={t("correction.deputy")}>
+          <option value="">—</option>
+          {namedOptions(deputies.map(({ id, name, groupName }) => ({ id, name: `${name} ${groupName}` })))}
+        </SelectField>
+      ) : null}
+      <YuanField name="amount" label={t("amount")} hint={t("correction.amountHint")} required />
+      <TextField name="reason" label={t("correction.reason")} maxLength={120} required />
+    </FormDialog>
+  )
+}
+
+/** Who corrected what, and when. */
+export function Corrections({ settlement, zone }: { settlement: CostStatement; zone: Zone }) {
+  const t = useTranslations("costs")
+  const locale = useLocale()
+  const yuan = useYuan()
+  return settlement.lines
+    .map((line, index) => ({ ...line, number: index + 1 }))
+    .filter(({ kind }) => kind === "correction")
+    .map(({ number, at, byName, title, fen }) => (
+      <p key={number} className="m-0 break-words px-4 pb-2 text-ink-2">
+        {[byName, momentLabel(at, zone, locale), t("lines.correction", { title }), yuan(fen)].join(" · ")}
+      </p>
+    ))
+}

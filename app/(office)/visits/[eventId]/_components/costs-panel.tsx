@@ -1,0 +1,126 @@
+import { useLocale, useTranslations } from "next-intl"
+import { CorrectionDialog, Corrections } from "@/app/(office)/events/[eventId]/costs/_components/corrections"
+import { ItemDialogs } from "@/app/(office)/events/[eventId]/costs/_components/items-panel"
+import { LinesTable, useYuan, YuanField } from "@/app/(office)/events/[eventId]/costs/_components/money"
+import { correctCostsAction, saveCostItemAction } from "@/app/(office)/events/[eventId]/costs/actions"
+import { FormDialog } from "@/components/ui/action-form"
+import { FactList } from "@/components/ui/fact-list"
+import { TextField } from "@/components/ui/field"
+import { FileLink } from "@/components/ui/file-link"
+import { Callout, Panel } from "@/components/ui/panel"
+import { fenIn, officeFenOf } from "@/lib/costs/rules/sums"
+import { type CostPart, QUOTA_PARTS } from "@/lib/costs/schema"
+import { momentLabel } from "@/lib/kernel/zoned"
+import type { VisitDesk } from "@/lib/visits/queries/visit"
+import { visitMark } from "@/lib/visits/rules/approval"
+import { settleVisitAction } from "../../actions"
+
+const partsOf = ({ visit }: VisitDesk): readonly CostPart[] =>
+  visit.kind === "reception" ? ["other", "guests", "collected"] : QUOTA_PARTS
+
+function Sums({ desk: { visit, settlement } }: { desk: VisitDesk }) {
+  const t = useTranslations("visits.costs")
+  const yuan = useYuan()
+  const { lines } = settlement ?? visit
+  const ofGuests: [string, string][] = [
+    [t("guests"), yuan(fenIn(lines, ["guests"]))],
+    [t("collected"), yuan(fenIn(lines, ["collected"]))],
+    [t("owed"), yuan(visit.owedFen)],
+  ]
+  return <FactList rows={[[t("office"), yuan(officeFenOf(lines))], ...(visit.kind === "reception" ? ofGuests : [])]} />
+}
+
+/** Enters what the guests have paid: as an item, or after the settlement as a further entry. */
+function CollectDialog({ desk: { event, visit, settlement } }: { desk: VisitDesk }) {
+  const t = useTranslations("visits")
+  const form = { label: t("costs.collect"), size: "sm", submit: t("save") } as const
+  const fixed = { eventId: event.id, part: "collected" } as const
+  const fields = (
+    <>
+      <YuanField name={settlement ? "amount" : "budget"} label={t("costs.amount")} fen={visit.owedFen} required />
+      <TextField
+        name={settlement ? "reason" : "title"}
+        label={t("costs.receipt")}
+        maxLength={60}
+        defaultValue={t("costs.paid")}
+        required
+      />
+    </>
+  )
+  return settlement ? (
+    <FormDialog {...form} action={correctCostsAction} fixed={{ ...fixed, after: settlement.lines.length }}>
+      {fields}
+    </FormDialog>
+  ) : (
+    <FormDialog {...form} action={saveCostItemAction} fixed={fixed}>
+      {fields}
+    </FormDialog>
+  )
+}
+
+function CostDialogs({ desk, today }: { desk: VisitDesk; today: string }) {
+  const t = useTranslations("visits.costs")
+  const { event, visit, settlement, requests, mayEdit, mayRun } = desk
+  const unfinished = requests.filter(
+    ({ served, rides }) => !served || rides.some(({ state }) => state !== "DONE"),
+  ).length
+  return (
+    <>
+      {mayEdit ? <ItemDialogs eventId={event.id} parts={partsOf(desk)} /> : null}
+      {mayRun && visit.owedFen > 0 && visit.state !== "cancelled" ? <CollectDialog desk={desk} /> : null}
+      {mayRun && settlement ? (
+        <CorrectionDialog
+          eventId={event.id}
+          settlement={settlement}
+          parts={[...new Set(["meals" as const, ...partsOf(desk)])]}
+        />
+      ) : null}
+      {mayEdit && today >= event.endsOn ? (
+        <FormDialog
+          label={t("settle")}
+          lead={t("settleLead")}
+          size="sm"
+          tone={visit.state === "approved" ? "primary" : "plain"}
+          action={settleVisitAction}
+          fixed={{ eventId: event.id, seen: visitMark(visit) }}
+          submit={t("settleNow")}
+          done={t("settled")}
+        >
+          <Sums desk={desk} />
+          {unfinished > 0 ? <Callout tone="amber" title={t("ridesOpen", { count: unfinished })} /> : null}
+        </FormDialog>
+      ) : null}
+      <FileLink href={`/api/events/${event.id}/documents/visit?paper=list&format=xlsx`} size="sm">
+        {t("excel")}
+      </FileLink>
+    </>
+  )
+}
+
+/** What the visit costs the office and its guests, up to the settlement and its corrections. */
+export function CostsPanel({ desk, today }: { desk: VisitDesk; today: string }) {
+  const t = useTranslations("visits.costs")
+  const locale = useLocale()
+  const yuan = useYuan()
+  const { event, visit, settlement, items, mayEdit } = desk
+  const signed =
+    settlement && t("settledBy", { name: settlement.byName, time: momentLabel(settlement.at, event.zone, locale) })
+  const later = mayEdit && today < event.endsOn ? t("settleLater", { day: event.endsOn }) : null
+  return (
+    <div id="costs" className="min-w-0">
+      <Panel title={t("title")} aside={signed ?? later} actions={<CostDialogs desk={desk} today={today} />}>
+        <LinesTable label={t("title")} lines={(settlement ?? visit).lines} />
+        <div className="px-4 py-3">
+          <Sums desk={desk} />
+        </div>
+        {(mayEdit ? items : []).map((item) => (
+          <div key={item.id} className="flex flex-wrap items-center gap-x-3 border-line-2 border-t px-4 py-1.5">
+            <span className="min-w-0 break-words">{`${item.title} · ${yuan(item.budgetFen)}`}</span>
+            <ItemDialogs eventId={event.id} item={item} parts={partsOf(desk)} />
+          </div>
+        ))}
+        {settlement ? <Corrections settlement={settlement} zone={event.zone} /> : null}
+      </Panel>
+    </div>
+  )
+}

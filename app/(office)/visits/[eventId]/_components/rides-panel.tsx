@@ -1,0 +1,112 @@
+import { useLocale, useTranslations } from "next-intl"
+import { FormDialog } from "@/components/ui/action-form"
+import { TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import type { ServedRequest } from "@/lib/cars/queries/requests"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import type { VisitDesk } from "@/lib/visits/queries/visit"
+import { rideWords } from "@/lib/visits/queries/words"
+import { cancelVisitRideAction, saveVisitRideAction } from "../../actions"
+import { AttendeeTicks, attendeesOf, Proposals } from "./fields"
+
+function RideDialog({
+  desk: { event, visit, choices },
+  ride,
+  about,
+}: {
+  desk: VisitDesk
+  ride?: ServedRequest
+  about?: string
+}) {
+  const t = useTranslations("visits")
+  const clock = (minute: number | null | undefined): string => (minute ? timeOf(fromMinutes(minute), event.zone) : "")
+  return (
+    <FormDialog
+      label={t(ride ? "change" : "rides.add")}
+      about={about}
+      lead={t(`rides.leads.${visit.kind}`)}
+      tone={ride ? "quiet" : "plain"}
+      size="sm"
+      action={saveVisitRideAction}
+      fixed={{ eventId: event.id, requestId: ride?.id ?? null }}
+      submit={t("save")}
+    >
+      <FieldGroup least={200}>
+        <TextField
+          name="fromId"
+          label={t("rides.from")}
+          list="car-places"
+          maxLength={40}
+          defaultValue={ride?.fromName}
+          required
+        />
+        <TextField
+          name="toId"
+          label={t("rides.to")}
+          list="car-places"
+          maxLength={40}
+          defaultValue={ride?.toName}
+          required
+        />
+      </FieldGroup>
+      <Proposals id="car-places" names={choices.carPlaces} />
+      <FieldGroup>
+        <TextField
+          name="day"
+          type="date"
+          label={t("day")}
+          defaultValue={ride ? dayOf(fromMinutes(ride.at), event.zone) : event.startsOn}
+          required
+        />
+        <TextField name="time" type="time" label={t("rides.time")} defaultValue={clock(ride?.at)} required />
+        <TextField
+          name="backTime"
+          type="time"
+          label={t("rides.backTime")}
+          hint={t("rides.backHint")}
+          defaultValue={clock(ride?.backAt)}
+        />
+      </FieldGroup>
+      <AttendeeTicks
+        legend={t("rides.riders")}
+        people={attendeesOf(visit)}
+        isTicked={({ personId }) => ride?.riderIds.includes(personId) ?? visit.kind === "inspection"}
+      />
+    </FormDialog>
+  )
+}
+
+/** The visit's requests for cars, with what the dispatcher has made of them. */
+export function RidesPanel({ desk }: { desk: VisitDesk }) {
+  const t = useTranslations("visits")
+  const locale = useLocale()
+  const { event, requests, mayEdit, seesPhones } = desk
+  const rows = requests.map((ride) => {
+    const { time, route, heads, car } = rideWords(ride, seesPhones, event.zone, locale)
+    const isOpen = mayEdit && ride.rides.every(({ state }) => state === "PLANNED")
+    const dialogs = (
+      <span key="dialogs" className="inline-flex gap-1">
+        <RideDialog desk={desk} ride={ride} about={route} />
+        <FormDialog
+          label={t("rides.cancel")}
+          about={route}
+          size="sm"
+          tone="quiet"
+          action={cancelVisitRideAction}
+          fixed={{ eventId: event.id, requestId: ride.id }}
+          submit={t("rides.cancel")}
+        />
+      </span>
+    )
+    return { key: ride.id, cells: [time, route, heads, car, isOpen ? dialogs : null] }
+  })
+  const columns = [t("time"), t("rides.route"), t("rides.heads"), t("rides.car"), ...(mayEdit ? [t("actions")] : [])]
+  return (
+    <Panel title={t("rides.title")} actions={mayEdit ? <RideDialog desk={desk} /> : null}>
+      <PlainTable label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
+    </Panel>
+  )
+}

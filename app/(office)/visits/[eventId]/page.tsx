@@ -1,0 +1,90 @@
+import type { Metadata } from "next"
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout } from "@/components/ui/panel"
+import { eventFor } from "@/lib/events/queries/access"
+import { dayOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { visitFor } from "@/lib/visits/queries/visit"
+import { daysText } from "@/lib/visits/rules/words"
+import { VISIT_PAPERS } from "@/lib/visits/schema/asks"
+import { StateBadge } from "../state-badge"
+import { ApprovalPanel } from "./_components/approval-panel"
+import { BasicsPanel, CancelledActions } from "./_components/basics-panel"
+import { CostsPanel } from "./_components/costs-panel"
+import { VisitFindings } from "./_components/findings-panel"
+import { LetterPanel } from "./_components/letter-panel"
+import { PeoplePanel } from "./_components/people-panel"
+import { ProgrammePanel } from "./_components/programme-panel"
+import { RidesPanel } from "./_components/rides-panel"
+import { RoomsPanel } from "./_components/rooms-panel"
+
+type Props = { params: Promise<{ eventId: string }> }
+
+export async function generateMetadata({ params }: Props): Promise<Metadata> {
+  const access = await eventFor(await requireActor(), (await params).eventId)
+  return { title: access?.event.shortTitle ?? (await getTranslations("visits"))("title") }
+}
+
+/** A visit from its letter to its settlement. */
+export default async function VisitPage({ params }: Props) {
+  const actor = await requireActor()
+  const { eventId } = await params
+  const now = clock.now()
+  const [desk, t, locale] = await Promise.all([
+    visitFor(actor, eventId, now),
+    getTranslations("visits"),
+    currentLocale(),
+  ])
+  if (!desk) notFound()
+  const { event, visit } = desk
+  const today = dayOf(now, event.zone)
+  return (
+    <>
+      <PageHead
+        serif
+        title={event.title}
+        lead={
+          <>
+            {`${t(`kinds.${visit.kind}`)} · ${daysText(event, locale)} `}
+            <StateBadge state={visit.state} />
+          </>
+        }
+        actions={VISIT_PAPERS.map((paper) => (
+          <FileLink key={paper} href={`/api/events/${eventId}/documents/visit?paper=${paper}`}>
+            {t(`papers.${visit.kind}.${paper}`)}
+          </FileLink>
+        ))}
+      />
+      <div className="grid gap-4">
+        {visit.state === "cancelled" ? (
+          <Callout
+            tone="amber"
+            title={t("states.cancelled")}
+            action={desk.mayRun ? <CancelledActions eventId={eventId} /> : null}
+          >
+            {t("cancelledBody")}
+          </Callout>
+        ) : null}
+        <VisitFindings desk={desk} />
+        <div className="grid items-start gap-4 xl:grid-cols-2">
+          <BasicsPanel desk={desk} />
+          <div className="grid min-w-0 gap-4">
+            {visit.kind === "reception" ? <LetterPanel desk={desk} today={today} /> : null}
+            <ApprovalPanel desk={desk} today={today} userId={actor.id} />
+          </div>
+          <PeoplePanel desk={desk} side={visit.kind === "reception" ? "guest" : "deputy"} />
+          <PeoplePanel desk={desk} side="host" />
+        </div>
+        <ProgrammePanel desk={desk} />
+        <RidesPanel desk={desk} />
+        <RoomsPanel desk={desk} />
+        <CostsPanel desk={desk} today={today} />
+      </div>
+    </>
+  )
+}

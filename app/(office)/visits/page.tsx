@@ -1,0 +1,99 @@
+import type { Metadata } from "next"
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { z } from "zod"
+import { Link } from "@/components/ui/link"
+import { PageHead } from "@/components/ui/page-head"
+import { Pager } from "@/components/ui/pager"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { maySetQuotas } from "@/lib/costs/policy"
+import { officeDay } from "@/lib/directory/queries/today"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { mayCreateVisits, mayReadVisits } from "@/lib/visits/policy"
+import { type VisitLine, visitList } from "@/lib/visits/queries/list"
+import { standardsOf } from "@/lib/visits/queries/surroundings"
+import { daysText } from "@/lib/visits/rules/words"
+import { NewVisit } from "./going-dialogs"
+import { StandardsPanel } from "./standards-panel"
+import { StateBadge } from "./state-badge"
+
+const shown = z.object({
+  closed: z.string().optional().catch(undefined),
+  page: z.coerce.number().int().min(1).max(100_000).catch(1),
+})
+
+export async function generateMetadata(): Promise<Metadata> {
+  return { title: (await getTranslations("visits"))("title") }
+}
+
+async function VisitTable({ label, lines }: { label: string; lines: readonly VisitLine[] }) {
+  const [t, locale] = await Promise.all([getTranslations("visits"), currentLocale()])
+  const rows = lines.map((line) => ({
+    key: line.id,
+    cells: [
+      <Link key="title" href={`/visits/${line.id}`} className="font-medium text-blue">
+        {line.title}
+      </Link>,
+      t(`kinds.${line.kind}`),
+      daysText(line, locale),
+      line.visitors,
+      line.handlerName,
+      <StateBadge key="state" state={line.state} />,
+    ],
+  }))
+  const columns = [t("name"), t("list.kind"), t("days"), t("list.visitors"), t("handler"), t("list.state")]
+  return <PlainTable label={label} columns={columns} rows={rows} />
+}
+
+export default async function VisitsPage({ searchParams }: { searchParams: Promise<unknown> }) {
+  const actor = await requireActor()
+  if (!mayReadVisits(actor)) notFound()
+  const { closed: turnsClosed, page } = shown.parse(await searchParams)
+  const openPage = turnsClosed ? 1 : page
+  const closedPage = turnsClosed ? page : 1
+  const [open, closed, standards, today, t] = await Promise.all([
+    visitList(actor, "open", openPage),
+    visitList(actor, "closed", closedPage),
+    standardsOf(),
+    officeDay(clock.now()),
+    getTranslations("visits"),
+  ])
+  const mayCreate = mayCreateVisits(actor)
+  return (
+    <>
+      <PageHead
+        title={t("title")}
+        lead={t("list.lead")}
+        actions={
+          mayCreate ? (
+            <>
+              <NewVisit kind="inspection" />
+              <NewVisit kind="reception" />
+            </>
+          ) : null
+        }
+      />
+      <div className="grid gap-4">
+        <Panel title={t("list.open")} actions={<Pager page={openPage} pages={open.pages} address="/visits" />}>
+          {open.lines.length > 0 ? (
+            <VisitTable label={t("list.open")} lines={open.lines} />
+          ) : (
+            <EmptyState title={t("list.none")}>{t(mayCreate ? "list.noneHint" : "list.noneAsk")}</EmptyState>
+          )}
+        </Panel>
+        {closed.pages > 0 ? (
+          <Panel
+            title={t("list.closed")}
+            actions={<Pager page={closedPage} pages={closed.pages} address="/visits?closed=1" />}
+          >
+            <VisitTable label={t("list.closed")} lines={closed.lines} />
+          </Panel>
+        ) : null}
+        <StandardsPanel standards={standards} maySet={maySetQuotas(actor)} today={today} />
+      </div>
+    </>
+  )
+}

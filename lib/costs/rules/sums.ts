@@ -1,0 +1,39 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { type CostFigures, type CostLine, type CostPart, type CostsPart, MEETING_PARTS, QUOTA_PARTS } from "../schema"
+import { dailyFen } from "./quotas"
+
+/** The sum of the lines of these parts. */
+export const fenIn = (lines: readonly Pick<CostLine, "part" | "fen">[], parts: readonly CostPart[]): number =>
+  lines.filter(({ part }) => parts.includes(part)).reduce((sum, { fen }) => sum + fen, 0)
+
+/** All that the office pays. */
+export const officeFenOf = (lines: readonly CostLine[]): number => fenIn(lines, [...MEETING_PARTS, "subsidy"])
+
+/** `capped`: the sum that the quota caps. `ceiling`: null without a quota. `over`: by how much it is exceeded, or 0. */
+export function againstQuota({ lines, quota, personDays }: CostFigures) {
+  const capped = fenIn(lines, QUOTA_PARTS)
+  const ceiling = quota && dailyFen(quota) * personDays
+  return { capped, ceiling, over: ceiling === null ? 0 : Math.max(0, capped - ceiling) }
+}
+
+/** Changes with every figure, so that nobody signs what they have not seen. */
+export const figuresMark = ({ lines, quota, personDays }: CostFigures): string =>
+  fingerprint(
+    JSON.stringify([personDays, quota && dailyFen(quota), lines.map(({ part, title, fen }) => [part, title, fen])]),
+  )
+
+/**
+ * What one more person adds to the budget, and whether the total then stays within the quota. `fillingFen`: the person is on the
+ * list already, and this is the price of what they still lack. Null for an event without an account, or with a settled one.
+ */
+export function costOfOneMore(
+  { costs }: CostsPart,
+  fillingFen?: number,
+): { fen: number; withinQuota: boolean | null } | null {
+  if (!costs || costs.isSettled) return null
+  const { budget, days, personFen } = costs
+  const personDays = budget.personDays + (fillingFen === undefined ? days : 0)
+  const { capped, ceiling } = againstQuota({ ...budget, personDays })
+  const fen = fillingFen ?? personFen
+  return { fen, withinQuota: ceiling === null ? null : capped + fen <= ceiling }
+}
