@@ -3,14 +3,14 @@ import { z } from "zod"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { hindranceOf } from "@/lib/lodging/rules/fit"
-import { complain, type Line, linesOf } from "@/lib/lodging/rules/import/cells"
+import { complain, type Line, linesOf, textIn } from "@/lib/lodging/rules/import/cells"
 import { GUEST_FIELDS, ROOM_FIELDS } from "@/lib/lodging/rules/import/fields"
 import { readGuests } from "@/lib/lodging/rules/import/guests"
 import { readRooms, roomKey } from "@/lib/lodging/rules/import/rooms"
 import { labelKey, roomNumberOf } from "@/lib/lodging/rules/labels"
 import { MOST_GUESTS, MOST_ROOMS } from "@/lib/lodging/schema"
 import type { Guest, GuestRoom } from "@/lib/lodging/schema/allocation"
-import { nameKey } from "@/lib/names/rules/normalise"
+import { normaliseName } from "@/lib/names/rules/normalise"
 import { clock } from "@/lib/platform/clock"
 import { hasErrors } from "@/lib/sheets/import"
 import { foundSheets, notesOfSheets } from "@/lib/sheets/import-sheets"
@@ -32,7 +32,7 @@ type Kind = {
 const ROOMS: Kind = { fields: ROOM_FIELDS, needed: "room", most: MOST_ROOMS, empty: "no_hotel_rooms_in_file" }
 /** The rooms that a list of guests may name are not the command's business. */
 const GUESTS: Kind = {
-  fields: GUEST_FIELDS.filter(({ key }) => !["room", "mate", "beds"].includes(key)),
+  fields: GUEST_FIELDS.filter(({ key }) => !["hotel", "floor", "room", "mate", "beds"].includes(key)),
   needed: "name",
   most: MOST_GUESTS,
   empty: "no_guests_in_file",
@@ -67,7 +67,7 @@ function demandWhole(file: string, lines: readonly Line[], asides: Asides): void
     throw new InputError("line", { file, line: first.row, more: wrong.length - 1 }, reason)
   }
   for (const { row, problems } of lines)
-    for (const { code, data = {} } of problems)
+    for (const { code, data = {} } of problems.filter(({ field }) => field !== "name"))
       asides.notes.push({
         namespace: "import",
         key: `problems.${code}`,
@@ -89,6 +89,7 @@ export async function roomsIn(file: string, asides: Asides): Promise<NamedRoom[]
   }))
 }
 
+/** Names stay as they are written, so that a remark in brackets still tells namesakes apart. */
 export async function guestsIn(file: string, asides: Asides): Promise<NamedGuest[]> {
   const read = readGuests(await linesIn(file, GUESTS, asides), clock.now().toISOString())
   for (const { line, name, sex, nights } of read) {
@@ -101,8 +102,18 @@ export async function guestsIn(file: string, asides: Asides): Promise<NamedGuest
     read.map(({ line }) => line),
     asides,
   )
-  return read.flatMap(({ name, sex, group, nights, single, stepFree }, at) =>
-    nights ? { id: String(at), name, sex, group, ...nights, single: single ?? false, stepFree: stepFree ?? false } : [],
+  return read.flatMap(({ line, sex, group, nights, single, stepFree }, at) =>
+    nights
+      ? {
+          id: String(at),
+          name: textIn(line, "name"),
+          sex,
+          group,
+          ...nights,
+          single: single ?? false,
+          stepFree: stepFree ?? false,
+        }
+      : [],
   )
 }
 
@@ -123,11 +134,11 @@ export function withEarlierRooms(
   locale: Locale,
 ): NamedGuest[] {
   const roomOf = new Map(rooms.map((room) => [room.id, room]))
-  const earlier = groupedBy(readJson(file, earlierResult, locale).stays, ({ name }) => nameKey(name))
+  const earlier = groupedBy(readJson(file, earlierResult, locale).stays, ({ name }) => normaliseName(name))
   const inRoom = new Map<NamedRoom, NamedGuest[]>()
   const floors = new Set<string>()
   const given = new Map<NamedGuest, string>()
-  const names = [...groupedBy(guests, ({ name }) => nameKey(name))].map(([name, namesakes]) => ({
+  const names = [...groupedBy(guests, ({ name }) => normaliseName(name))].map(([name, namesakes]) => ({
     namesakes,
     offered: (earlier.get(name) ?? []).flatMap(
       ({ hotel, room }) => roomOf.get(roomKey(hotel, roomNumberOf(room))) ?? [],

@@ -1,7 +1,13 @@
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { LABEL_LIMIT } from "../schema"
 
-const plain = (text: string): string => text.normalize("NFKC").replace(/\s+/gu, " ").trim()
+/** Some programs write the whole number 312 as 312.0. */
+const plain = (text: string): string =>
+  text
+    .normalize("NFKC")
+    .replace(/\s+/gu, " ")
+    .trim()
+    .replace(/^(\d+)\.0$/, "$1")
 
 /** What a hotel's name or a room's number is compared by. The ledger's `hotel_room_key` does the same. */
 export const labelKey = (label: string): string => label.replaceAll(" ", "").toLowerCase()

@@ -72,13 +72,13 @@ test.each([
     "a title, other headings and a total",
     "云溪宾馆客房表\n序号,房间号,房型,备注\n1,301房,标准间,\n2,302,无障碍单间,\n合计,2,,\n",
   ],
-  ["English headings", "Hotel,Floor,Room,Beds,Accessible\n云溪宾馆,3F,301,2,no\n,3F,302,1,yes\n"],
+  ["English headings", "Hotel,Floor,Room,Beds,Accessible\n云溪宾馆,3F,301,2,no\n,3F,302.0,1.0,yes\n"],
   ["tabs and full-width figures", "酒店\t房号\t床位数\t是否无障碍\n云溪宾馆\t３０１\t两张\t—\n同上\t302\t1人\t√\n"],
 ])("rooms are read with %s", async (_, rooms) => {
   const { out } = await lodge(HEAD + row("李明", "M", "1.11,1.15,,需要") + row("赵敏（女）", "", "1.11,1.15,,"), rooms)
   expect(JSON.parse(out).stays).toEqual([
     { name: "李明", hotel: "云溪宾馆", room: "302" },
-    { name: "赵敏", hotel: "云溪宾馆", room: "301" },
+    { name: "赵敏（女）", hotel: "云溪宾馆", room: "301" },
   ])
 })
 

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest"
 import { coverageFor } from "@/lib/coverage/queries"
 import { fillHoles, releaseLeftBehind } from "@/lib/coverage/store"
+import { eventFileOf } from "@/lib/event-file/store/export"
+import { importEvent } from "@/lib/event-file/store/import"
 import { waitingFor } from "@/lib/inbox/queries/waiting"
 import { undoChange } from "@/lib/late-change/store/undo"
 import { allocationProposal, lodgingFor } from "@/lib/lodging/queries/desk"
@@ -137,7 +139,7 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
 })
 
 test("lists are imported as they come and read back unchanged, and another event cannot have the same rooms", async () => {
-  const { eventId, event, organiser, hotelId, rooms, upload, usual, state } = await lodged("东湖饭店")
+  const { eventId, event, organiser, hotelId, rooms, upload, usual, state, found } = await lodged("东湖饭店")
   expect(await usual()).toEqual(["update", "update", "update", "update", "accepted"])
   const list = "房号,姓名\n302,李龚\n301,张三\n301,赵四\n505,周海燕\n302,无此人"
   expect(await upload("guests", Buffer.from(list))).toEqual([
@@ -182,12 +184,37 @@ test("lists are imported as they come and read back unchanged, and another event
   expect((await allocationProposal(other.event, "rest", NOW)).shortages.size).toBe(4)
   accepted(await saveHotel(organiser, { eventId, hotelId, name: "西湖饭店", address: "", phone: "" }, NOW))
   expect((await other.usual()).at(-1)).toBe("accepted")
+
+  // An event's file holds its beds again, as contested. Next year's copy has the rooms and the delegations' nights, and no guests.
+  const file = await eventFileOf(event, true, NOW)
+  const copyOf = async (startsOn: string) => {
+    const copy = accepted(await importEvent(organiser, file, { startsOn, title: "" }, NOW))
+    const held = await db().occupancy.count({ where: { eventId: copy.eventId, subjectKind: "BED", exclusive: false } })
+    const {
+      rooms: copied,
+      needs,
+      stays,
+    } = (await lodgingFor(organiser, copy.eventId, NOW))?.lodging ?? expect.unreachable()
+    return [copied.length, needs[0]?.arrivesOn, stays.length, held]
+  }
+  expect([await copyOf(""), await copyOf("2028-01-12")]).toEqual([
+    [4, "2027-01-12", 5, 5],
+    [4, "2028-01-11", 0, 0],
+  ])
+  expect(await found()).toEqual(["bed_held_twice"])
 })
 
 test("a substitute of the other sex gets a bed that suits, and undoing gives the old one back", async () => {
   const { eventId, organiser, idOf, asked, desk, confirm, rooms, usual, roomId, found } = await lodged("南山宾馆")
   await usual()
-  const happened = { what: "substitute", who: idOf("王伟"), scope: "event", name: "韩雪梅", post: "副镇长" }
+  const happened = {
+    what: "substitute",
+    who: idOf("王伟"),
+    scope: "event",
+    approvedBy: "郑主任",
+    name: "韩雪梅",
+    post: "副镇长",
+  }
   expect(saidBy((await desk(asked(happened))).lines, "lodging.beds")).toEqual([
     "退掉王伟在南山宾馆 301 的床位 2 晚",
     "韩雪梅需要住宿，选择性别后方可安排房间",
@@ -203,7 +230,7 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })
 
   // A leave that keeps the bed leaves it to the table of coverage, where a hole is filled too.
-  const leave = { what: "leave", who: idOf("赵四"), scope: "event" }
+  const leave = { what: "leave", who: idOf("赵四"), scope: "event", reason: "住院", approvedBy: "郑主任" }
   accepted(await confirm(asked(leave, { answers: { [`lodging:release ${idOf("赵四")}`]: "" } })))
   expect(await found()).toEqual(["bed_left_behind"])
   accepted(await releaseLeftBehind(organiser, { eventId }, NOW))
