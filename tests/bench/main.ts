@@ -23,6 +23,7 @@ const BENCHES = [
   { name: "tables", processes: 1, times: 2 },
   { name: "lodging", processes: 1, times: 1 },
   { name: "documents", processes: 3, times: 4 },
+  { name: "coverage", processes: 1, times: 1 },
   { name: "messengers", processes: 1, times: 1 },
   { name: "limits", processes: 1, times: 1 },
   { name: "editor", processes: 1, times: 1, built: true },

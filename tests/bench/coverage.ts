@@ -1,0 +1,126 @@
+import { busesFor } from "@/lib/buses/queries/desk"
+import { proposeRiders } from "@/lib/buses/rules/propose"
+import { saveBusAsk, saveRunsAsk } from "@/lib/buses/schema/asks"
+import { saveBus, saveRuns } from "@/lib/buses/store/buses"
+import { adoptRiders } from "@/lib/buses/store/riders"
+import { must } from "@/lib/cli/demo/must"
+import { coverageFor } from "@/lib/coverage/queries"
+import { handbookAsk } from "@/lib/handbook/schema"
+import { printHandbook } from "@/lib/handbook/store/print"
+import type { UserActor } from "@/lib/kernel/actor"
+import { usualNights } from "@/lib/lodging/rules/needs"
+import { proposeAllocation } from "@/lib/lodging/rules/propose"
+import { writeRooms } from "@/lib/lodging/store/hotels"
+import { writeNeeds } from "@/lib/lodging/store/needs"
+import { inLodging, openLodging } from "@/lib/lodging/store/open"
+import { writeStays } from "@/lib/lodging/store/write"
+import { saveMaterialAsk } from "@/lib/materials/schema/asks"
+import { saveMaterial } from "@/lib/materials/store/edit"
+import { setMaterialState } from "@/lib/materials/store/holders"
+import { planMealsAsk } from "@/lib/meals/schema/asks"
+import { planMeals } from "@/lib/meals/store/sittings"
+import { forgetFindings } from "@/lib/readiness/queries/stream"
+import { largeEvent, publishUnchecked } from "../support/large-event"
+import { type BenchLine, ms } from "./line"
+import { prepared } from "./prepared"
+import { middleOf } from "./timed"
+
+const NOW = new Date("2027-01-05T02:00:00Z")
+const numbers = (count: number): number[] => Array.from({ length: count }, (_, at) => at)
+
+async function lodge(actor: UserActor, eventId: string): Promise<void> {
+  const rooms = numbers(1680).map((at) => {
+    const floor = 1 + Math.floor((at % 420) / 30)
+    const room = {
+      floor: String(floor),
+      number: String(floor * 100 + (at % 30)),
+      beds: 2,
+      stepFree: false,
+      priceFen: 22_000,
+    }
+    return { ...room, hotel: `第${1 + Math.floor(at / 420)}宾馆` }
+  })
+  const lodged = await inLodging(actor, eventId, NOW, async (open) => {
+    must("rooms", await writeRooms(open, rooms))
+    const nights = { ...usualNights(open.event), single: null, stepFree: false }
+    await writeNeeds(
+      open,
+      open.lodging.participants.map(({ id }) => ({ participationId: id, ...nights })),
+    )
+    const all = await openLodging(open)
+    return writeStays(all, proposeAllocation(all.situation, "rest").changes)
+  })
+  must("beds", lodged)
+}
+
+async function seatOnBuses(actor: UserActor, eventId: string, meetingIds: readonly string[]): Promise<void> {
+  for (const at of numbers(70))
+    must(
+      "bus",
+      await saveBus(actor, saveBusAsk.parse({ eventId, name: `${at + 1}号车`, seats: 49, stop: "宾馆门前" }), NOW),
+    )
+  const desk = async () => must("buses", (await busesFor(actor, eventId, NOW)) ?? undefined)
+  const busIds = (await desk()).buses.map(({ id }) => id)
+  must(
+    "runs",
+    await saveRuns(actor, saveRunsAsk.parse({ eventId, meetingIds, busIds, before: 40, after: 10, minutes: 15 }), NOW),
+  )
+  const wish = { anew: false, lodgedOnly: false }
+  const filled = await desk()
+  const { seen } = proposeRiders(filled, filled.context, wish, filled.now)
+  must("riders", await adoptRiders(actor, { ...wish, eventId, seen }, NOW))
+}
+
+async function feedAndSupply(actor: UserActor, eventId: string): Promise<void> {
+  const meals = ["07", "12", "18"].map((hour) => ({
+    name: `${hour}点餐`,
+    from: `${hour}:00`,
+    to: `${hour}:45`,
+    price: "40",
+    audience: "everybody",
+    wanted: true,
+  }))
+  const days = { firstDay: "2027-01-12", lastDay: "2027-01-15" }
+  must(
+    "meals",
+    await planMeals(actor, planMealsAsk.parse({ eventId, ...days, meals, place: "餐厅", waveSize: 800 }), NOW),
+  )
+  for (const at of numbers(12)) {
+    const fields = saveMaterialAsk.parse({
+      eventId,
+      number: at + 1,
+      title: `文件${at + 1}`,
+      author: "秘书处",
+      audience: ["DEPUTY"],
+    })
+    const made = must("paper", await saveMaterial(actor, fields))
+    must("paper", await setMaterialState(actor, { eventId, ...made, version: 1, state: "handedOut" }, NOW))
+  }
+}
+
+/** A published session of 3,000 people, all with seats, beds, buses, twelve meals and twelve papers. */
+export async function bench(): Promise<BenchLine[]> {
+  const { made } = await prepared(async (actor) => {
+    const { eventId, plenaries } = await largeEvent(actor, { seated: 3 })
+    await lodge(actor, eventId)
+    await seatOnBuses(actor, eventId, plenaries)
+    await feedAndSupply(actor, eventId)
+    await publishUnchecked(actor, eventId, NOW)
+    const when = { now: NOW, locale: "zh-CN" } as const
+    const table = () => coverageFor(actor, eventId, { day: "", group: "", person: "" }, when)
+    const cold = await middleOf(3, table, () => forgetFindings(eventId))
+    const warm = await middleOf(5, table)
+    const before = process.memoryUsage().rss
+    const print = async () =>
+      must("handbook", await printHandbook(actor, handbookAsk.parse({ eventId, form: "booklet" }), when))
+    const printing = await middleOf(1, print)
+    const memory = (process.memoryUsage().rss - before) / 2 ** 20
+    return [
+      ms("Coverage of 3,000 people, queries", warm, 250),
+      ms("Coverage of 3,000 people, queries after an edit", cold, 250, "with all checks of the event"),
+      ms("Handbook of 3,000 people", printing, 3000),
+      { name: "Handbook of 3,000 people: memory that it adds", value: memory, unit: "MB", limit: 400 },
+    ]
+  })
+  return made
+}
