@@ -42,10 +42,7 @@ async function publishChange(page: Page, event: string): Promise<void> {
   await page.getByText("等待核对").waitFor()
   const checker = await signedIn("shenhe", `${event}/change/check`)
   await pressButton(checker, /^核对无误，发布/)
-  await checker
-    .getByRole("button", { name: /^核对无误，发布/ })
-    .first()
-    .waitFor({ state: "detached" })
+  await seeText(checker, "该变动已处理。")
 }
 
 test("a late name is complete in six clicks, her absence leaves nothing behind, and the handbook gets its slip", async () => {
