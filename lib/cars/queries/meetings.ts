@@ -15,7 +15,7 @@ export async function slotsOf(
   const ids = meetingIds.filter((id) => id !== null)
   if (ids.length === 0) return new Map()
   const meetings = await tx.meeting.findMany({
-    where: { id: { in: ids }, cancelled: false },
+    where: { id: { in: ids }, cancelledAt: null },
     select: { id: true, startsAt: true, endsAt: true, room: { select: { venueId: true } } },
   })
   return new Map(
