@@ -103,6 +103,18 @@ function legOf(plan: CarPlan, ride: Ride): EngineLeg {
   }
 }
 
+/** The requests whose riders get in at the same place a little earlier or later: sharing, one party would sit in a standing car. */
+function outOfStep({ rule }: CarPlan, { id, out, back }: RideRequest, all: readonly RideRequest[]): string[] {
+  const misses = (first?: EngineLeg, second?: EngineLeg): boolean => {
+    if (!first || first.pickUp.place !== second?.pickUp.place) return false
+    const gap = Math.max(first.pickUp.from - second.pickUp.to, second.pickUp.from - first.pickUp.to)
+    return gap > 0 && gap <= rule.detourMinutes
+  }
+  return all
+    .filter((other) => other.id !== id && [out, back].some((leg) => misses(leg, other.out) || misses(leg, other.back)))
+    .map((other) => other.id)
+}
+
 function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: readonly Ride[]): RideRequest[] {
   if (!first) return []
   const trips = plan.trips.filter(({ stops }) => stops.some(({ requestId }) => requestId === request.id))
@@ -191,7 +203,7 @@ export function poseProblem(
   const problem: DispatchProblem = {
     travel: plan.travel,
     vehicles: owned.map(carOf),
-    requests,
+    requests: requests.map((request) => ({ ...request, notWith: outOfStep(plan, request, requests) })),
     rules: { rest: LEGAL_REST, longestIdle: LONGEST_IDLE },
     previous,
     now: plan.now,

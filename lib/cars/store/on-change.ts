@@ -120,12 +120,12 @@ function leaving(change: Change, request: CarRequest): Step[] {
     )
     return left.ok || left.refusal.code !== "car_request_driven" ? left : accept(null)
   }
-  const told = [person, ...(substitute ? [substitute] : [])].map(({ id }) => ({
+  const lines = [person, ...(substitute ? [substitute] : [])].map(({ id }) => ({
     id,
     words,
     about: `car ${request.id}`,
   }))
-  return [{ request, line: { key: request.id, words }, told, run }]
+  return [{ request, line: { key: request.id, words }, told: lines, run }]
 }
 
 /** Gives a request its old times and riders back, and its old vehicles where they are free. False when it has no car again. */

@@ -61,6 +61,7 @@ const NAMES = new Set(
 const QUOTES_FILES = [
   "import.problems.unknown_presidium_duty",
   "import.problems.unknown_executive_group",
+  "cars.line.example",
   "people.groups.shortHint",
   "schedule.form.scopeHint",
   "schedule.form.chairHint",

@@ -295,7 +295,7 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   const { startsAt } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
   const from = timeOf(new Date(+startsAt - 30 * 60_000), ZONE)
   const moved = late.asked({ what: "time", meetingId: opening, day: form.day, from })
-  expect(saidBy(await late.desk(moved), "cars.rides")).toEqual([
+  expect(saidBy((await late.desk(moved)).lines, "cars.rides")).toEqual([
     expect.stringMatching(`${name}的用车随会议改为.*车辆不变`),
   ])
   const { changeId } = accepted(await late.confirm(moved))
@@ -303,7 +303,11 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   accepted(await undoLateChange(organiser, { eventId, changeId }, later(6)))
   expect(await times()).toEqual(promised)
 
-  const leave = accepted(await late.confirm(late.asked({ what: "leave", participationId, reason: "出差" })))
+  const leave = accepted(
+    await late.confirm(
+      late.asked({ what: "leave", who: participationId, scope: "event", reason: "出差", approvedBy: "主任" }),
+    ),
+  )
   expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
   accepted(await undoLateChange(organiser, { eventId, changeId: leave.changeId }, later(7)))
   expect(await times()).toEqual(promised)

@@ -85,6 +85,7 @@ test("the office's pages have something to show", async () => {
     attendance: across?.meetings,
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
     statements: (await statementsFor(actor, {}, now))?.statements,
+    cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     closedRounds: (await roundsPage(actor, 1, now))?.rows.filter(({ round }) => round.closed),

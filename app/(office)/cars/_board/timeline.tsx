@@ -1,26 +1,22 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useRef } from "react"
+import { type CSSProperties, type ReactNode, useEffect, useRef } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { attachDrag } from "@/components/ui/pointer/attach-drag"
-import type { Point } from "@/components/ui/pointer/press"
-import { scrollBox, scrollPage } from "@/components/ui/pointer/scroll"
-import type { Drag } from "@/components/ui/pointer/track-press"
-import { keyOf, unservedOn } from "@/lib/cars/rules/rides"
-import { STEP } from "@/lib/cars/rules/timing"
+import { keyOf, type Ride, unservedOn } from "@/lib/cars/rules/rides"
 import { OUTAGE } from "@/lib/cars/schema/trip"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { inLanes } from "@/lib/kernel/lanes"
 import { isSame } from "@/lib/kernel/same"
 import { TRIP } from "@/lib/ledger/schema"
-import { restingHand, type Subject, spanAlone, spanInHand } from "./hand"
+import { spanAlone, spanInHand } from "./hand"
+import { dragOf, NAMES, onKey } from "./timeline-input"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
 
-/** Pixels: the column of names, the least width of an hour, and the height of a row. */
-const NAMES = 148
+/** Pixels: the least width of an hour, and the height of a row. */
 const HOUR = 48
 const ROW = 68
 /** Minutes that a ride without a car is drawn at least, so that its name can be read. */
@@ -43,63 +39,6 @@ function hoursOf(day: Interval, spans: readonly Interval[]): Interval {
   const first = Math.min(7, ...shown.map(({ from }) => Math.floor((from - day.from) / 60)))
   const last = Math.max(19, ...shown.map(({ to }) => Math.ceil((to - day.from) / 60)))
   return { from: day.from + Math.max(0, first) * 60, to: Math.min(day.to, day.from + last * 60) }
-}
-
-const subjectOf = ({ dataset: { trip, request, leg } }: HTMLElement): Subject =>
-  trip ? { tripId: trip } : { requestId: request ?? "", leg: leg === "BACK" ? "BACK" : "OUT" }
-
-function dragOf(root: HTMLElement, down: PointerEvent, minutes: number, desk: () => Desk): Drag | null {
-  const block = down.target instanceof Element ? down.target.closest<HTMLElement>("[data-movable]") : null
-  const track = block?.parentElement
-  if (!block || !track) return null
-  const subject = subjectOf(block)
-  const resting = restingHand(desk().board.plan, subject)
-  const minuteAt = (x: number): number => ((x - track.getBoundingClientRect().left) / track.offsetWidth) * minutes
-  const grabbed = minuteAt(down.clientX)
-  const rowAt = ({ y }: Point) =>
-    [...root.querySelectorAll<HTMLElement>("[data-vehicle]")].find((row) => {
-      const { top, bottom } = row.getBoundingClientRect()
-      return top <= y && y < bottom
-    })
-  return {
-    onMove(at) {
-      const shift = minuteAt(at.x) - grabbed
-      // A drag to another car does not change the time by a slip of the hand.
-      const hand = {
-        vehicleId: rowAt(at)?.dataset.vehicle ?? resting.vehicleId,
-        minutes: Math.abs(shift) < 3 * STEP ? 0 : Math.round(shift / STEP) * STEP,
-      }
-      if (!isSame(hand, desk().hand) || !isSame(subject, desk().subject)) desk().choose(subject, hand)
-    },
-    onDrop: () => block.focus(),
-    onCancel: () => desk().drop(),
-    scroll: (at) => [scrollBox(root, at, NAMES), scrollPage(at)].includes(true),
-  }
-}
-
-/** Arrows move what has the focus, Enter carries the move out, and Escape drops it. */
-function onKey(event: KeyboardEvent<HTMLElement>, desk: Desk, vehicleIds: readonly string[]): void {
-  if (!(event.target instanceof HTMLElement) || !("movable" in event.target.dataset)) return
-  const subject = subjectOf(event.target)
-  const isInHand = isSame(subject, desk.subject) && desk.hand !== null
-  const hand = (isInHand && desk.hand) || restingHand(desk.board.plan, subject)
-  const row = vehicleIds.indexOf(hand.vehicleId)
-  const step = (event.shiftKey ? 6 : 1) * STEP
-  const { key } = event
-  if (key === "ArrowLeft" || key === "ArrowRight")
-    desk.choose(subject, {
-      ...hand,
-      vehicleId: vehicleIds[Math.max(0, row)] ?? "",
-      minutes: hand.minutes + (key === "ArrowLeft" ? -step : step),
-    })
-  else if (key === "ArrowUp" || key === "ArrowDown") {
-    const next = key === "ArrowDown" ? row + 1 : (row < 0 ? vehicleIds.length : row) - 1
-    desk.choose(subject, { minutes: hand.minutes, vehicleId: vehicleIds[next] ?? hand.vehicleId })
-  } else if (key === "Enter" && isInHand) {
-    if (desk.pending && !desk.pending.refusal) void desk.carryOut(desk.pending.kind, desk.pending.draft)
-  } else if (key === "Escape") desk.drop()
-  else return
-  event.preventDefault()
 }
 
 type RowProps = { head: ReactNode; vehicleId?: string; height?: number; hours: number; children: ReactNode }
@@ -201,6 +140,43 @@ function VehicleBlocks({ desk, vehicleId, place }: { desk: Desk; vehicleId: stri
   )
 }
 
+type UnservedProps = { desk: Desk; unserved: readonly (Interval & { ride: Ride })[]; place: Place; count: number }
+
+function UnservedRow({ desk, unserved, place, count }: UnservedProps) {
+  const t = useTranslations("cars")
+  const { board } = desk
+  const words = useBoardWords(board)
+  const { laned, lanes } = inLanes(unserved)
+  return (
+    <Row
+      head={<div className="font-semibold text-seal">{t("states.unserved")}</div>}
+      height={lanes * 32 + 12}
+      hours={count}
+    >
+      {laned.map(({ item: { ride, ...drawn }, lane }) => {
+        const key = { requestId: ride.requestId, leg: ride.leg }
+        const name = `${words.who(ride.requestId)} ${words.way(ride)}`
+        return (
+          <button
+            key={keyOf(ride)}
+            type="button"
+            title={name}
+            aria-pressed={isSame(desk.subject, key)}
+            data-request={ride.requestId}
+            data-leg={ride.leg}
+            data-movable={board.mayDispatch ? "" : undefined}
+            className={classNames(BLOCK, LOOKS.unserved, isSame(desk.subject, key) && "ring-2 ring-ink")}
+            style={place(drawn, 8 + lane * 32, 28)}
+            onClick={() => desk.choose(key)}
+          >
+            {name}
+          </button>
+        )
+      })}
+    </Row>
+  )
+}
+
 /** The day with one row for each vehicle, and one for the rides without a car. */
 export function Timeline({ desk }: { desk: Desk }) {
   const t = useTranslations("cars")
@@ -226,7 +202,6 @@ export function Timeline({ desk }: { desk: Desk }) {
     top,
     height,
   })
-  const { laned, lanes } = inLanes(unserved)
   const root = useRef<HTMLElement>(null)
   const latest = useRef(desk)
   useEffect(() => {
@@ -291,34 +266,7 @@ export function Timeline({ desk }: { desk: Desk }) {
             </Row>
           )
         })}
-        {unserved.length > 0 ? (
-          <Row
-            head={<div className="font-semibold text-seal">{t("states.unserved")}</div>}
-            height={lanes * 32 + 12}
-            hours={count}
-          >
-            {laned.map(({ item: { ride, ...drawn }, lane }) => {
-              const key = { requestId: ride.requestId, leg: ride.leg }
-              const name = `${words.who(ride.requestId)} ${words.way(ride)}`
-              return (
-                <button
-                  key={keyOf(ride)}
-                  type="button"
-                  title={name}
-                  aria-pressed={isSame(desk.subject, key)}
-                  data-request={ride.requestId}
-                  data-leg={ride.leg}
-                  data-movable={board.mayDispatch ? "" : undefined}
-                  className={classNames(BLOCK, LOOKS.unserved, isSame(desk.subject, key) && "ring-2 ring-ink")}
-                  style={place(drawn, 8 + lane * 32, 28)}
-                  onClick={() => desk.choose(key)}
-                >
-                  {name}
-                </button>
-              )
-            })}
-          </Row>
-        ) : null}
+        {unserved.length > 0 ? <UnservedRow desk={desk} unserved={unserved} place={place} count={count} /> : null}
       </div>
     </section>
   )

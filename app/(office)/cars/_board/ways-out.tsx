@@ -79,6 +79,8 @@ function OfferWords({
   const changes = rideChanges(plan, draft).map(({ before, after, ...key }) => {
     const who = [words.who(key.requestId), key.leg === "BACK" && t("legs.BACK")].filter(Boolean).join(" ")
     if (!after) return `${who} ${t("states.unserved")}`
+    if (before?.pickUp.at === after.pickUp.at && before.dropOff.at !== after.dropOff.at)
+      return `${who} ${t("board.arrives", { time: words.time(after.dropOff.at) })}`
     const shift = after.pickUp.at - (before?.pickUp.at ?? rideOf(plan, key).wanted)
     const values = {
       who,

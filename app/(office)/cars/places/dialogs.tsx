@@ -1,10 +1,9 @@
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
-import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import type { placesDesk } from "@/lib/cars/queries/desk"
 import { APPROVALS, type Drive } from "@/lib/cars/schema/fleet"
-import { enumerated } from "@/lib/kernel/listed"
 import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
 
 export type Desk = NonNullable<Awaited<ReturnType<typeof placesDesk>>>
@@ -53,12 +52,13 @@ export function PlaceDialog({ desk, place, drive }: { desk: Desk; place?: Desk["
     >
       <TextField name="name" label={t("places.name")} defaultValue={place?.name} required maxLength={60} />
       {base && base !== place ? <DriveFields drive={drive} legend={t("places.fromBase", { base: base.name })} /> : null}
-      <TextField
+      <TextAreaField
+        rows={2}
         name="otherNames"
         data-lines
         label={t("places.otherNames")}
         hint={t("places.otherNamesHint")}
-        defaultValue={enumerated(place?.otherNames ?? [])}
+        defaultValue={place?.otherNames.join("\n")}
       />
       <TextField name="address" label={t("places.address")} defaultValue={place?.address} maxLength={200} />
       <SelectField
