@@ -55,7 +55,7 @@ export async function boardFor(actor: Actor, asked: string, now: Date, homeWord:
       ...plan,
       places: plan.places.map((place) => (offered.has(place.id) ? place : { ...place, name: homeWord })),
       requests: plan.requests.map((request) =>
-        dispatches || request.askedById === actorId(actor) ? request : { ...request, contact: "" },
+        dispatches || request.askedById === actorId(actor) ? request : { ...request, contact: "", payerName: "" },
       ),
     },
     seen: planSeen(plan),

@@ -56,7 +56,9 @@ export async function requestChoices(actor: Actor): Promise<RequestChoices> {
     select: { id: true, shortTitle: true },
     take: OFFERED,
   })
-  const units = await db().unit.findMany({ select: { id: true, name: true } })
+  const nameable = await db().person.groupBy({ by: ["unit"], where: await nameablePersons(db(), actor) })
+  const known = mayDispatch(actor, await carRuleOf()) ? {} : { name: { in: nameable.map(({ unit }) => unit) } }
+  const units = await db().unit.findMany({ where: known, select: { id: true, name: true } })
   return {
     baseId: (await carRuleOf()).baseId,
     places: (await placesFor(db(), actor)).map(({ id, name }) => ({ id, name })),

@@ -68,7 +68,7 @@ test("a day of eight leaders and three cars is dispatched, argued with, and chan
   await pressButton(page, "设置车辆停放地")
   await sendDialog(page, { name: "机关大院" })
   await pressButton(page, "添加地点")
-  await sendDialog(page, { name: "东山镇", minutes: 30 }, "分钟数和公里数须同时填写")
+  await sendDialog(page, { name: "东山镇", minutes: 30 }, "⚠ 分钟数和公里数须同时填写")
   await sendDialog(page, { kilometres: 20.5 })
   await seeText(page, "30 分钟 · 20.5 公里")
   await lookInBoth(page, "cars-places")

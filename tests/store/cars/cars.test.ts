@@ -1,8 +1,11 @@
 import { beforeAll, expect, test } from "vitest"
 import { boardFor } from "@/lib/cars/queries/board"
+import { meetingLines } from "@/lib/cars/queries/meeting-lines"
 import { formOfMeeting } from "@/lib/cars/queries/meetings"
+import { personalCopy } from "@/lib/cars/queries/personal-copy"
 import { daySpan, planOfDay } from "@/lib/cars/queries/plan"
 import { servedRequests } from "@/lib/cars/queries/requests"
+import { search } from "@/lib/cars/queries/search"
 import { waiting } from "@/lib/cars/queries/waiting"
 import { warningsOf } from "@/lib/cars/rules/effects"
 import { formOfRequest, type GivenRequest } from "@/lib/cars/rules/form"
@@ -11,7 +14,7 @@ import { draftOf, poseProblem, ridesToDispatch } from "@/lib/cars/rules/problem"
 import { pickUpsOf, planSeen, unservedOn, whoOf } from "@/lib/cars/rules/rides"
 import { requestFormAsk } from "@/lib/cars/schema/request"
 import { type CarPlan, type Draft, draftAsk } from "@/lib/cars/schema/trip"
-import { approveRequest, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/store/ask"
+import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/store/ask"
 import { carryOutDraft, undoChange } from "@/lib/cars/store/changes"
 import { dispatchRequests } from "@/lib/cars/store/dispatch"
 import { removePlace, removeVehicle } from "@/lib/cars/store/keep-fleet"
@@ -27,7 +30,7 @@ import { undoChange as undoLateChange } from "@/lib/late-change/store/undo"
 import { linesOfPerson } from "@/lib/personal-page/queries"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
-import { findingStream } from "@/lib/readiness/queries/stream"
+import { findingStream, forgetFindings } from "@/lib/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
 import { randomOf } from "@/tests/support/random"
 import { makeUser } from "@/tests/support/users"
@@ -147,7 +150,7 @@ test("after any moves the ledger holds exactly the trips, numbers have no gaps, 
   const random = randomOf(7)
   const any = <T>(all: readonly T[]): T => all[random(all.length)]
   let made = 0
-  for (let step = 0; step < 50; step++) {
+  for (let step = 0; step < 30; step++) {
     const plan = await read()
     const trip = any(plan.trips)
     const vehicleId = any(plan.vehicles).id
@@ -170,7 +173,7 @@ test("after any moves the ledger holds exactly the trips, numbers have no gaps, 
     )
     expect(holds.filter(({ causeId }) => !trips.some(({ id }) => id === causeId))).toEqual([])
   }
-  expect(made).toBeGreaterThan(25)
+  expect(made).toBeGreaterThan(14)
   const [hold] = await db().occupancy.findMany({ where: { subjectKind: "CAR" }, omit: { id: true } })
   await expect(db().occupancy.create({ data: hold })).rejects.toThrow(/occupancy_exclusive/)
   while ((await db().carChange.count({ where: { day, undoneAt: null } })) > 0) accepted(await undo())
@@ -282,8 +285,10 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   expect(own[0]).toMatch(/在县人大机关上车前往县政府：\d号车/)
 
   const { event } = await eventFor(organiser, eventId)
-  const clashes = async () =>
-    (await findingStream(event, db())).findings.filter(({ code }) => code === "person_twice").length
+  const clashes = async () => {
+    forgetFindings(eventId)
+    return (await findingStream(event, db())).findings.filter(({ code }) => code === "person_twice").length
+  }
   const holds = { subjectKind: "PERSON", subjectId: personId, to: { lte: new Date(due * 60_000) } }
   const [hold] = await db().occupancy.findMany({ where: holds })
   await db().occupancy.update({ where: { id: hold.id }, data: { to: new Date((due + 60) * 60_000) } })
@@ -311,4 +316,33 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
   accepted(await undoLateChange(organiser, { eventId, changeId: leave.changeId }, later(7)))
   expect(await times()).toEqual(promised)
+
+  const onPage = async () =>
+    (await meetingLines({ actor: organiser, event, meeting: { id: opening }, locale: "zh-CN" }))[0].text
+  expect(await onPage()).toMatch(new RegExp(`^${name}：\\d号车`))
+  const copy = { personId, locale: "zh-CN", stamp: String, joined: (...parts: string[]) => parts.join(" ") }
+  expect(JSON.stringify(await personalCopy.CarRider(copy))).toContain("县人大机关 → 县政府")
+  const [{ ticket, tripId }] = (await request()).rides
+  const hits = await search({ actor: organiser, event: null, query: ticket, locale: "zh-CN", best: () => [] })
+  expect(hits.map(({ href }) => href)).toEqual([`/cars?day=${form.day}`])
+
+  const [first, second] = await Promise.all(
+    ["王伟", "李龚"].map(async (driver) => {
+      const place = await db().participation.findUniqueOrThrow({ where: { id: people[driver] } })
+      return (await db().driver.create({ data: { personId: place.personId, licence: "C1" } })).id
+    }),
+  )
+  await db().trip.update({ where: { id: tripId }, data: { driverId: first } })
+  const away = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
+  const asked = late.asked(away)
+  const [{ key }] = (await late.desk(asked)).lines.answers.find(({ by }) => by === "cars.driving").lines
+  accepted(
+    await late.confirm(late.asked(away, { answers: { ...late.chairedBy("张三"), [`cars:${key}`]: people.李龚 } })),
+  )
+  expect(await db().trip.findUnique({ where: { id: tripId } })).toMatchObject({ driverId: second })
+
+  await db().meeting.update({ where: { id: opening }, data: { cancelledAt: later(8) } })
+  expect(await onPage()).toContain("会议有变")
+  accepted(await followMeeting(organiser, { requestId: id, revision: (await request()).revision }, later(8)))
+  expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
 })

@@ -50,6 +50,7 @@ freshDatabase()
 const NOT_OPENED: Readonly<Record<string, string>> = {
   "app/page.tsx": "it only leads elsewhere",
   "app/(office)/rooms/blocks/page.tsx": "it only leads elsewhere",
+  "app/(office)/events/[eventId]/cars/page.tsx": "it only leads elsewhere",
   "GET /s/[token]/[eventId]": "it only leads elsewhere",
   "GET /p/[link]/look": "it only leads elsewhere",
   "GET /api/auth/[...nextauth]": "the library of signing in",
@@ -113,6 +114,8 @@ function variantsOf(path: string): Asked[] {
     "/veterans/paper": papers(["round", "routes", "wishes"], `round=${event.params.roundId}&format=xlsx`),
     "/s/[token]/calendar.ics": [{ params: { token: event.standingToken } }],
     "app/(office)/help/[page]/page.tsx": [{ params: { page: "today" } }],
+    "/s/[token]/cars": [{ params: { token: event.standingToken } }],
+    "/cars/people": [{ search: "q=赵" }],
     "/directory/find": [{ search: "q=赵" }],
     "app/(office)/directory/units/one/page.tsx": [{ search: "unit=县医院" }],
     "app/door/[token]/page.tsx": [{ params: { token: event.doorToken } }],
