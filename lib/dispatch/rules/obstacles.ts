@@ -1,10 +1,12 @@
+import type { Interval } from "@/lib/kernel/interval"
 import type { Obstacle, PromisedTrip, RideRequest, UnservedReason, Vehicle } from "../schema"
 import type { Job } from "./model/jobs"
 import { jobOfNode, type Model, mayShare } from "./model/model"
 import { minutesBetween } from "./model/roads"
 import { shiftsOf } from "./model/shifts"
 import { Inserter } from "./search/insert"
-import { type Route, Routes } from "./search/routes"
+import type { Route } from "./search/route"
+import { type Orders, Routes } from "./search/routes"
 
 type Rule = "may_not_share" | "needs_rest" | "full" | "ride_too_long" | "car_waits"
 
@@ -13,11 +15,20 @@ const WITHOUT: Record<Rule, (model: Model) => Model | null> = {
   may_not_share: (model) => (model.keepsApart ? { ...model, keepsApart: false } : null),
   needs_rest: (model) => (model.rules.rest ? { ...model, rules: { ...model.rules, rest: undefined } } : null),
   full: (model) => ({ ...model, shifts: model.shifts.map((shift) => ({ ...shift, seats: Infinity })) }),
-  ride_too_long: (model) => ({ ...model, span: model.span.map(() => Infinity) }),
   car_waits: (model) =>
     model.jobs.some(({ waits }) => waits)
       ? { ...model, jobs: model.jobs.map((job) => ({ ...job, waits: false })) }
       : null,
+  // Not without any limit: a passenger who stays in the car for hours would make room for anything.
+  ride_too_long: (model) => {
+    const stops = model.rides.flatMap(({ leg }) => [leg.pickUp, leg.dropOff])
+    return {
+      ...model,
+      span: model.span.map((span) => 1.5 * span),
+      from: model.from.map((from, node) => stops[node]?.from ?? from),
+      to: model.to.map((to, node) => stops[node]?.to ?? to),
+    }
+  },
 }
 const RULES = Object.keys(WITHOUT) as Rule[]
 
@@ -69,6 +80,17 @@ function metBy(routes: Routes, job: Job): RideRequest[] {
   return [...met].filter((other) => other !== job.request)
 }
 
+/** For each request of a trip, the time from its first stop to its last. The drives from and to the base count with those stops. */
+function spansOf({ leaves, returns, stops }: PromisedTrip): (Interval & { readonly request: string })[] {
+  const spans = new Map<string, Interval>()
+  for (const [index, { request, begin }] of stops.entries())
+    spans.set(request, {
+      from: spans.get(request)?.from ?? (index === 0 ? leaves : begin),
+      to: index === stops.length - 1 ? returns : begin,
+    })
+  return [...spans].map(([request, span]) => ({ request, ...span }))
+}
+
 /** Tells why cars cannot take jobs that the routes do not serve. It lifts one rule at a time, and names the one that helps. */
 export class Obstacles {
   private readonly trials = new Map<string, Routes | null>()
@@ -78,9 +100,9 @@ export class Obstacles {
     private readonly trips: readonly PromisedTrip[],
   ) {}
 
-  reasonFor(job: Job): UnservedReason {
-    const cars = this.routes.model.problem.vehicles.map((car) => ({ vehicle: car.id, obstacle: this.of(job, car) }))
-    return { code: "no_car", cars }
+  reasonFor(job: Job, mostCars = Infinity): UnservedReason {
+    const vehicles = this.routes.model.problem.vehicles.slice(0, mostCars)
+    return { code: "no_car", cars: vehicles.map((car) => ({ vehicle: car.id, obstacle: this.of(job, car) })) }
   }
 
   /** `ride`: only this one has to be in the car. */
@@ -100,25 +122,20 @@ export class Obstacles {
       trial.rollBack()
       return met
     }
-    const lifted = (rule: Rule, from: Model, orders: () => readonly (readonly number[])[]) => (): Routes | null => {
+    const lifted = (rule: Rule, from: Model, orders: Orders): Routes | null => {
       const without = WITHOUT[rule](from)
-      return without && new Routes(without, orders())
+      return without && new Routes(without, orders)
     }
     if (!fits("alone", () => new Routes(withoutTrips(model)))) {
-      if (fits("alone, no rest", () => lifted("needs_rest", withoutTrips(model), () => [])()))
-        return { code: "needs_rest" }
+      if (fits("alone, no rest", () => lifted("needs_rest", withoutTrips(model), []))) return { code: "needs_rest" }
       return { code: this.isOnDuty(job, vehicle) ? "out_of_reach" : "off_duty" }
     }
     const busy = this.busyWith(job, vehicle)
     for (const rule of RULES) {
-      const met = fits(
-        rule,
-        lifted(rule, model, () => this.routes.orders()),
-      )
+      const met = fits(rule, () => lifted(rule, model, this.routes.orders()))
       if (!met) continue
       if (rule === "needs_rest") return { code: rule }
       const awaited = model.jobs.filter((other) => other.waits && busy.requests.includes(other.request.id))
-      if (rule === "car_waits" && awaited.length === 0) break
       const causes = rule === "may_not_share" ? met.filter((other) => !mayShare(request, other)) : met
       const requests = (rule === "car_waits" ? awaited.map((other) => other.request) : causes).map(({ id }) => id)
       if (requests.length > 0) return { code: rule, requests }
@@ -145,16 +162,16 @@ export class Obstacles {
         (expected[2 * (firstRide + (waits ? 1 : offset)) + 1] as number) +
         minutesBetween(roads, leg.dropOff.place, vehicle.base),
     }))
-    const distance = ({ leaves, returns }: PromisedTrip): number =>
-      Math.min(...needed.map(({ from, to }) => Math.max(0, leaves - to, from - returns)))
-    const own = this.trips.filter((trip) => trip.vehicle === vehicle.id)
-    const nearest = Math.min(...own.map(distance))
-    const trips = own.filter((trip) => distance(trip) <= nearest)
+    const distance = (span: Interval): number =>
+      Math.min(...needed.map(({ from, to }) => Math.max(0, span.from - to, from - span.to)))
+    const spans = this.trips.filter((trip) => trip.vehicle === vehicle.id).flatMap(spansOf)
+    const nearest = Math.min(...spans.map(distance))
+    const met = spans.filter((span) => distance(span) <= nearest)
     return {
       code: "busy",
-      requests: [...new Set(trips.flatMap(({ stops }) => stops.map(({ request }) => request)))],
-      from: trips[0]?.leaves ?? vehicle.from,
-      to: trips.at(-1)?.returns ?? vehicle.to,
+      requests: met.map(({ request }) => request).filter((id, index, all) => all.indexOf(id) === index),
+      from: Math.min(vehicle.to, ...met.map(({ from }) => from)),
+      to: Math.max(vehicle.from, ...met.map(({ to }) => to)),
     }
   }
 }

@@ -3,7 +3,7 @@ import { type Effort, planDay } from "./plan"
 import { waysOut } from "./ways-out"
 
 /** A proposal has ways out for this many unserved requests. Those of the others are asked for one by one. */
-export const MOST_WITH_WAYS_OUT = 20
+const MOST_WITH_WAYS_OUT = 20
 
 export function withWaysOut(problem: DispatchProblem, plan: DispatchPlan): Proposal {
   const planned = { ...problem, previous: plan.trips }

@@ -5,7 +5,11 @@ const isUsable = ({ minutes, metres }: Way): boolean =>
 
 /** Replaces each way by the quickest chain of ways (Floyd and Warshall). */
 function chain(size: number, minutes: Float64Array, metres: Float64Array): void {
-  for (let via = 0; via < size; via++)
+  // Most places have one way, to the office, and lie on no chain.
+  const waysFrom = (place: number): number =>
+    minutes.subarray(place * size, (place + 1) * size).filter((cell) => cell < Infinity).length - 1
+  const crossings = Array.from({ length: size }, (_, place) => place).filter((place) => waysFrom(place) > 1)
+  for (const via of crossings)
     for (let from = 0; from < size; from++) {
       const first = minutes[from * size + via] as number
       if (first === Infinity) continue

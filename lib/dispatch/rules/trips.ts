@@ -4,7 +4,7 @@ import { rideKey } from "./model/legs"
 import { jobOfNode, type Model } from "./model/model"
 import { metresBetween } from "./model/roads"
 import type { Shift } from "./model/shifts"
-import { leaveLate, officeCost } from "./search/office"
+import { officeCost } from "./search/office"
 import type { Routes } from "./search/routes"
 import { TOLERANCE } from "./search/timeline"
 
@@ -27,11 +27,10 @@ function measured({ roads, problem }: Model, trip: PromisedTrip, restsBefore: re
 
 function tripsOfShift(routes: Routes, shift: number): Trip[] {
   const { model, work } = routes
-  const size = routes.stage(shift, routes.orderOf(shift))
+  const size = work.stage(shift, routes.routes[shift]?.order() ?? [])
   if (size === 2) return []
   work.fits(shift, size)
   officeCost(work, shift, size)
-  leaveLate(work)
   const { line, times, drive, rests } = work
   const vehicle = (model.shifts[shift] as Shift).vehicle.id
   const trips: Trip[] = []

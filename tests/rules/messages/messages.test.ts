@@ -113,9 +113,9 @@ it.each([
 
 it("every refusal has words", () => {
   const words = new Set(flat(messagesOf(SOURCE).refusals as Words).map(([key]) => key))
-  // The steps of an explained order of names are codes as well, but no refusals.
+  // The steps of an explained order of names and the reasons of dispatch are codes as well, but no refusals.
   const asked = code
-    .filter(({ file }) => file !== "lib/names/schema.ts")
+    .filter(({ file }) => file !== "lib/names/schema.ts" && !file.startsWith("lib/dispatch/"))
     .flatMap(({ file, text }) =>
       [
         ...text.matchAll(/refuse\(\{\s*code:\s*"([a-z_0-9]+)"/g),

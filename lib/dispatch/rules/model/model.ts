@@ -30,6 +30,8 @@ export type Model = Nodes &
     readonly jobOfRide: Int32Array
     /** For each ride, the most minutes between the beginnings of its two stops. */
     readonly span: Float64Array
+    /** The least minutes between them. */
+    readonly direct: Float64Array
     readonly rules: DispatchRules
     /** Whether some passengers may not share a car. */
     readonly keepsApart: boolean
@@ -105,6 +107,7 @@ export function modelOf(problem: DispatchProblem, roads: Roads = roadsOf(problem
     nodes.from[node] = shift.from
     nodes.to[node] = shift.to
   }
+  const direct = Float64Array.from(rides, ({ leg }) => directMinutes(roads, leg))
   const rules = problem.rules ?? {}
   const keepsApart = jobs.some(({ request }) => request.alone || request.group !== undefined || request.notWith?.length)
   const hasOfficeRules =
@@ -112,8 +115,22 @@ export function modelOf(problem: DispatchProblem, roads: Roads = roadsOf(problem
     problem.now !== undefined ||
     Object.values(rules).some((rule) => rule !== undefined) ||
     shifts.some(({ vehicle }) => vehicle.lastResort) ||
-    jobs.some(({ waits, request }) => waits || request.vehicles) ||
+    jobs.some(({ request }) => request.back || request.vehicles) ||
     rides.some(({ promise }) => promise) ||
     nodes.wished.some((wish) => !Number.isNaN(wish))
-  return { ...nodes, jobs, faults, problem, roads, shifts, rides, jobOfRide, span, rules, keepsApart, hasOfficeRules }
+  return {
+    ...nodes,
+    jobs,
+    faults,
+    problem,
+    roads,
+    shifts,
+    rides,
+    jobOfRide,
+    span,
+    direct,
+    rules,
+    keepsApart,
+    hasOfficeRules,
+  }
 }

@@ -21,6 +21,7 @@ export function keepsCompany(work: Workspace, vehicle: string, size: number): bo
       continue
     }
     if (job.request.vehicles && !job.request.vehicles.includes(vehicle)) return false
+    if (aboard.includes(job)) return false
     if (job.waits && !isOut) {
       if (!awaited.includes(job)) return false
       awaited.splice(awaited.indexOf(job), 1)

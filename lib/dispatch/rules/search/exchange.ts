@@ -1,5 +1,6 @@
 import { chance, type Dice, whole } from "@/lib/arrangement/rules/dice"
-import type { Route, Routes } from "./routes"
+import type { Route } from "./route"
+import type { Routes } from "./routes"
 
 /** The stop of the route after which the car is empty, nearest to `time` from position `least` on. */
 function cutNear({ nodes, early, late, size }: Route, time: number, least: number): number {
@@ -46,5 +47,9 @@ export function exchangeTails(routes: Routes, a: number, b: number, time: number
   }
   const orderA = spliced(first, startA, endA, second, startB, endB)
   const orderB = spliced(second, startB, endB, first, startA, endA)
-  return routes.setOrder(a, orderA) && routes.setOrder(b, orderB)
+  if (!routes.setOrder(a, orderA)) return false
+  if (routes.setOrder(b, orderB)) return true
+  // The first route holds rides of the second, which must therefore be rolled back too.
+  routes.setOrder(b, [])
+  return false
 }

@@ -1,5 +1,6 @@
+import type { Vehicle } from "../../schema"
 import type { OpenLeg } from "../model/jobs"
-import { jobOfNode } from "../model/model"
+import { jobOfNode, type Model } from "../model/model"
 import type { Shift } from "../model/shifts"
 import { keepsCompany } from "./company"
 import { addRests, needsRest } from "./rests"
@@ -12,8 +13,14 @@ const WEIGHTS = {
   movedMinute: 50_000,
   otherCar: 3_000_000,
   lastResort: 1_000_000,
+  /** A minute by which a promised ride arrives later. */
+  lateMinute: 2000,
   minuteFromWish: 200,
+  /** A minute in the car beyond the direct drive, and one beyond `FAIR_DETOUR`. */
+  detourMinute: 20,
+  longDetourMinute: 1000,
 } as const
+const FAIR_DETOUR = 30
 
 /** Whether an empty car passes its base between two stops: it is there anyway, or it would stand idle for too long. */
 function goesHome({ model, nodes, early }: Workspace, position: number, whenIdle: boolean): boolean {
@@ -68,6 +75,7 @@ function layOut(work: Workspace, shift: Shift, size: number, whenIdle: boolean):
   const base = nodes[0] as number
   let aboard = 0
   let awaited = 0
+  work.effort += size
   line.size = 0
   line.limits = 0
   work.distance = 0
@@ -104,22 +112,26 @@ function pin({ line, times, spare }: Workspace, targets: Float64Array): void {
     if (!Number.isNaN(targets[line.node[point] as number])) line.to[point] = times[point] as number
 }
 
-/** Finds the times that keep promises first and wishes next. False if the timeline has no solution. */
-function settle(work: Workspace): boolean {
-  if (!work.line.earliest(work.times)) return false
-  pin(work, work.model.promised)
-  pin(work, work.model.wished)
-  return true
-}
-
 /** Keeps the arrivals of `times`, and lets the car leave and pick up as late as these allow. */
-export function leaveLate({ line, times }: Workspace): void {
+function leaveLate({ line, times }: Workspace): void {
   const base = line.node[0]
   for (let point = 1; point < line.size; point++) {
     const node = line.node[point] as number
     if (point === line.size - 1 || (node !== base && node & 1)) line.to[point] = times[point] as number
   }
   line.latest(times)
+  // Subtracting fractions can end a hair before a window opens.
+  for (let point = 0; point < line.size; point++)
+    times[point] = Math.max(times[point] as number, line.from[point] as number)
+}
+
+/** Finds the times that keep promises first and wishes next. False if the timeline has no solution. */
+function settle(work: Workspace): boolean {
+  if (!work.line.earliest(work.times)) return false
+  pin(work, work.model.promised)
+  pin(work, work.model.wished)
+  leaveLate(work)
+  return true
 }
 
 function schedule(work: Workspace, shift: Shift, size: number, whenIdle: boolean): boolean {
@@ -127,25 +139,41 @@ function schedule(work: Workspace, shift: Shift, size: number, whenIdle: boolean
   layOut(work, shift, size, whenIdle)
   if (!settle(work)) return false
   if (!rest || !needsRest(work, shift, rest)) return true
-  leaveLate(work)
   layOut(work, shift, size, whenIdle)
   addRests(work, shift, rest)
   return settle(work)
 }
 
-function penaltyOf({ line, times, model }: Workspace, { vehicle }: Shift): number {
+/** What it costs that this car takes the ride. */
+export function carPenalty(model: Model, ride: number, vehicle: Vehicle): number {
+  const { promise } = model.rides[ride] as OpenLeg
+  return (
+    (promise && promise.vehicle !== vehicle.id ? WEIGHTS.otherCar : 0) + (vehicle.lastResort ? WEIGHTS.lastResort : 0)
+  )
+}
+
+/** What it costs at least that a stop is made between these times. */
+export function timePenalty(model: Model, node: number, from: number, to: number): number {
+  const moved = Math.max(from - (model.promised[node] as number), (model.promised[node] as number) - to)
+  if (moved > TOLERANCE) return WEIGHTS.movedPromise + WEIGHTS.movedMinute * moved
+  const missed = Math.max(from - (model.wished[node] as number), (model.wished[node] as number) - to)
+  return missed > TOLERANCE ? WEIGHTS.minuteFromWish * missed : 0
+}
+
+function penaltyOf({ line, times, model, boarded }: Workspace, { vehicle }: Shift): number {
   let sum = 0
   for (let point = 1; point < line.size - 1; point++) {
     const node = line.node[point] as number
     if (node === line.node[0]) continue
-    const moved = Math.abs((times[point] as number) - (model.promised[node] as number))
-    const missed = Math.abs((times[point] as number) - (model.wished[node] as number))
-    if (moved > TOLERANCE) sum += WEIGHTS.movedPromise + WEIGHTS.movedMinute * moved
-    if (missed > TOLERANCE) sum += WEIGHTS.minuteFromWish * missed
-    if (node & 1) continue
-    const { promise } = model.rides[node >> 1] as OpenLeg
-    if (promise && promise.vehicle !== vehicle.id) sum += WEIGHTS.otherCar
-    if (vehicle.lastResort) sum += WEIGHTS.lastResort
+    sum += timePenalty(model, node, times[point] as number, times[point] as number)
+    if (node & 1) {
+      const { promise } = model.rides[node >> 1] as OpenLeg
+      if (promise && !Number.isNaN(model.promised[node - 1]))
+        sum += WEIGHTS.lateMinute * Math.max(0, (times[point] as number) - promise.dropOff)
+      const ridden = (times[point] as number) - (times[boarded[node >> 1] as number] as number)
+      const detour = Math.max(0, ridden - (model.direct[node >> 1] as number))
+      sum += WEIGHTS.detourMinute * detour + WEIGHTS.longDetourMinute * Math.max(0, detour - FAIR_DETOUR)
+    } else sum += carPenalty(model, node >> 1, vehicle)
   }
   return sum
 }

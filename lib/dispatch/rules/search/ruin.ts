@@ -1,13 +1,14 @@
 import { chance, type Dice, whole } from "@/lib/arrangement/rules/dice"
 import type { Job } from "../model/jobs"
 import type { Model } from "../model/model"
-import type { Route, Routes } from "./routes"
+import type { Route } from "./route"
+import type { Routes } from "./routes"
 
 /** How many of a job's nearest are kept. */
 const NEAREST = 60
-const MOST_REMOVED = 14
+const MOST_REMOVED = 10
 const MOST_STRINGS = 4
-const LONGEST_STRING = 10
+const LONGEST_STRING = 6
 
 /** How far apart two rides are, in minutes of driving and of the clock. */
 function apart({ place, expected, from, to, roads }: Model, a: number, b: number): number {

@@ -1,19 +1,35 @@
-import { chance, type Dice, whole } from "@/lib/arrangement/rules/dice"
+import { chance, type Dice } from "@/lib/arrangement/rules/dice"
 import type { Job } from "../model/jobs"
-import { exchangeTails } from "./exchange"
 import { Inserter } from "./insert"
-import type { Orders, Route, Routes } from "./routes"
-import { Ruin } from "./ruin"
+import { Moves, weigh } from "./moves"
+import type { Orders, Routes } from "./routes"
 
 /** The temperatures of a round, as shares of the distance per ride. */
-const HOT = 0.25
-const COLD = 0.01
+const HOT = 0.6
+const COLD = 0.03
 /** A round of annealing has this many steps for each pair of rides. */
 const STEPS_PER_PAIR = 30
 const SHORTEST_ROUND = 200
 const ROUNDS = 12
 /** In this first part of a round, a plan that leaves some out is steered towards those that were left out longest. */
 const SQUEEZING = 0.4
+
+function unservedIn(routes: Routes): number[] {
+  const { jobs } = routes.model
+  return [...jobs.keys()].filter((job) => !routes.serves(jobs[job] as Job))
+}
+
+/** The unserved jobs from the last to be placed to the first: the weightiest go first, and among equals the earliest. */
+function inFirstOrder(routes: Routes): number[] {
+  const { jobs, expected } = routes.model
+  const start = (job: number): number => expected[2 * (jobs[job] as Job).firstRide] as number
+  return unservedIn(routes).sort((a, b) => (jobs[a] as Job).weight - (jobs[b] as Job).weight || start(b) - start(a))
+}
+
+function distancePerRide({ routes, shiftOf }: Routes): number {
+  const distance = routes.reduce((sum, route) => sum + (route.size > 2 ? route.distance : 0), 0)
+  return distance / Math.max(1, shiftOf.filter((shift) => shift >= 0).length)
+}
 
 /**
  * Large neighbourhood search: each step takes some jobs out and puts them back, and simulated annealing decides whether to keep
@@ -23,31 +39,23 @@ export class Search {
   steps = 0
   best: { readonly orders: Orders; readonly missing: number; readonly cost: number }
   private readonly dice: Dice
-  private readonly inserter: Inserter
-  private readonly ruin: Ruin
+  private readonly moves: Moves
   /** The jobs that the first plan has not tried yet, the next one last. */
   private readonly untried: number[]
   private unserved: number[] = []
   private cost = 0
   private missing = 0
   private readonly absences: Float64Array
-  private readonly keys: Float64Array
   private round = { number: 0, step: 0, progress: 0, scale: 0, squeezes: true }
 
   constructor(
     readonly routes: Routes,
     seed: number,
   ) {
-    const { jobs, expected } = routes.model
-    const start = (job: number): number => expected[2 * (jobs[job] as Job).firstRide] as number
     this.dice = { state: seed | 0 }
-    this.inserter = new Inserter(routes)
-    this.ruin = new Ruin(routes, this.dice)
-    this.absences = new Float64Array(jobs.length)
-    this.keys = new Float64Array(jobs.length)
-    this.untried = [...jobs.keys()]
-      .filter((job) => !routes.serves(jobs[job] as Job))
-      .sort((a, b) => (jobs[a] as Job).weight - (jobs[b] as Job).weight || start(b) - start(a))
+    this.moves = new Moves(routes, this.dice)
+    this.absences = new Float64Array(routes.model.jobs.length)
+    this.untried = inFirstOrder(routes)
     this.best = { orders: routes.orders(), missing: Infinity, cost: Infinity }
     if (this.untried.length === 0) this.begin(0, 0)
   }
@@ -63,17 +71,12 @@ export class Search {
     return jobs.length === 0 || shifts.length === 0 || this.round.number >= ROUNDS
   }
 
-  /** The best routes so far. */
-  orders(): Orders {
-    return this.hasPlan ? this.best.orders : this.routes.orders()
-  }
-
   /** Takes steps. `progress` is the share of the time that is spent: the last round cools in what is left. */
   advance(steps: number, progress: number): void {
     const length = Math.max(SHORTEST_ROUND, STEPS_PER_PAIR * this.routes.model.rides.length ** 2)
     for (let turn = 0; turn < steps && !this.done; turn++) {
       if (!this.hasPlan) {
-        this.inserter.insert(this.routes.model.jobs[this.untried.pop() as number] as Job)
+        new Inserter(this.routes).insert(this.routes.model.jobs[this.untried.pop() as number] as Job)
         this.routes.commit()
         if (this.hasPlan) this.begin(0, progress)
         continue
@@ -83,7 +86,7 @@ export class Search {
       const phase = Math.min(1, Math.max(round.step / length, byClock))
       if (round.squeezes && phase > SQUEEZING) {
         round.squeezes = false
-        if (this.missing > this.best.missing) this.returnToBest()
+        if (this.missing > this.best.missing) this.restart(this.best.orders)
       }
       this.step(round.scale * HOT * (COLD / HOT) ** phase)
       this.steps++
@@ -91,27 +94,17 @@ export class Search {
     }
   }
 
-  private returnToBest(): void {
-    this.routes.load(this.best.orders)
-    this.measure()
-  }
-
-  private measure(): void {
-    const { jobs } = this.routes.model
-    this.unserved = [...jobs.keys()].filter((job) => !this.routes.serves(jobs[job] as Job))
-    this.missing = this.weigh(this.unserved, null)
+  private restart(orders: Orders): void {
+    this.routes.load(orders)
+    this.unserved = unservedIn(this.routes)
+    this.missing = weigh(this.routes, this.unserved, null)
     this.cost = this.routes.cost()
   }
 
   private begin(number: number, progress: number): void {
-    const { routes } = this
-    if (number > 0) this.returnToBest()
-    else this.measure()
+    this.restart(number > 0 ? this.best.orders : this.routes.orders())
     this.keepIfBest()
-    const distance = routes.routes.reduce((sum, route) => sum + (route.size > 2 ? route.distance : 0), 0)
-    const rides = routes.shiftOf.filter((shift) => shift >= 0).length
-    this.round = { number, step: 0, progress, scale: distance / Math.max(1, rides), squeezes: true }
-    this.inserter.dice = this.dice
+    this.round = { number, step: 0, progress, scale: distancePerRide(this.routes), squeezes: true }
   }
 
   private keepIfBest(): void {
@@ -120,22 +113,15 @@ export class Search {
       this.best = { orders: this.routes.orders(), missing, cost }
   }
 
-  private weigh(jobs: readonly number[], factors: Float64Array | null): number {
-    let sum = 0
-    for (const job of jobs)
-      sum += (this.routes.model.jobs[job] as Job).weight * (factors ? 1 + (factors[job] as number) : 1)
-    return sum
-  }
-
   private step(temperature: number): void {
-    const { routes, dice } = this
+    const { routes, dice, moves, absences, unserved: before } = this
+    const { squeezes } = this.round
     const limit = this.cost - temperature * Math.log(1 - chance(dice))
-    const unserved = chance(dice) < 0.15 ? this.exchange() : this.rebuild()
+    const unserved = chance(dice) < 0.15 ? moves.exchange(before) : moves.rebuild(before, limit, squeezes)
     if (unserved) {
-      const missing = this.weigh(unserved, null)
+      const missing = weigh(routes, unserved, null)
       const cost = routes.cost()
-      const relieves =
-        this.round.squeezes && this.weigh(unserved, this.absences) < this.weigh(this.unserved, this.absences)
+      const relieves = squeezes && weigh(routes, unserved, absences) < weigh(routes, before, absences)
       if (missing < this.missing || relieves || (missing === this.missing && cost < limit)) {
         routes.commit()
         this.unserved = unserved
@@ -145,64 +131,6 @@ export class Search {
       }
     }
     routes.rollBack()
-    for (const job of this.unserved) this.absences[job] = (this.absences[job] as number) + 1
-  }
-
-  /** Returns the unserved jobs, or null if the step has failed. */
-  private exchange(): number[] | null {
-    const { routes, dice } = this
-    const ride = whole(dice, routes.shiftOf.length)
-    const own = routes.shiftOf[ride] as number
-    const other = whole(dice, routes.routes.length)
-    if (own < 0 || own === other) return null
-    const { nodes, early } = routes.routes[own] as Route
-    const time = early[nodes.indexOf(2 * ride + whole(dice, 2))] as number
-    return exchangeTails(routes, own, other, time, dice) ? this.unserved : null
-  }
-
-  private rebuild(): number[] | null {
-    const { routes, dice, ruin, inserter } = this
-    const { jobs, expected } = routes.model
-    const left =
-      this.unserved.length > 0 && chance(dice) < 0.3 ? this.unserved[whole(dice, this.unserved.length)] : undefined
-    const seed = left === undefined ? whole(dice, routes.shiftOf.length) : (jobs[left] as Job).firstRide
-    ruin.choose(seed)
-    if (!ruin.remove()) return null
-    const { changed } = routes
-    if (changed.length > 1 && chance(dice) < 0.25) {
-      const a = whole(dice, changed.length)
-      const b = (a + 1 + whole(dice, changed.length - 1)) % changed.length
-      if (!exchangeTails(routes, changed[a] as number, changed[b] as number, expected[2 * seed] as number, dice))
-        return null
-    }
-    inserter.overlooked = chance(dice) < 0.5 ? 0.02 : 0.15
-    const unserved = this.unserved.filter((job) => !ruin.isChosen[job])
-    let missing = this.weigh(unserved, null)
-    for (const job of this.inTurn(ruin.chosen, left)) {
-      if (inserter.insert(jobs[job] as Job)) continue
-      unserved.push(job)
-      missing += (jobs[job] as Job).weight
-      if (missing > this.missing && (this.missing === 0 || !this.round.squeezes)) return null
-    }
-    return unserved
-  }
-
-  /** Sorts the jobs for putting back: by chance, by time in either direction, or the largest first. `first` leads. */
-  private inTurn(chosen: number[], first: number | undefined): number[] {
-    const { dice, keys } = this
-    const { jobs, expected, load } = this.routes.model
-    const kind = chance(dice)
-    for (const [count, job] of chosen.entries()) {
-      const node = 2 * (jobs[job] as Job).firstRide
-      const time = expected[node] as number
-      const byKind = kind < 0.6 ? 0 : kind < 0.75 ? time : kind < 0.9 ? -time : -(load[node] as number)
-      const key = job === first ? -Infinity : byKind + chance(dice)
-      keys[job] = key
-      let position = count
-      for (; position > 0 && (keys[chosen[position - 1] as number] as number) > key; position--)
-        chosen[position] = chosen[position - 1] as number
-      chosen[position] = job
-    }
-    return chosen
+    for (const job of this.unserved) absences[job] = (absences[job] as number) + 1
   }
 }

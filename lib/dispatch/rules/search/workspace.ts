@@ -1,4 +1,4 @@
-import type { Model } from "../model/model"
+import { baseNode, type Model } from "../model/model"
 import { Timeline } from "./timeline"
 
 /** The arrays in which routes are tried, so that the search allocates nothing. */
@@ -17,6 +17,8 @@ export class Workspace {
   readonly spare: Float64Array
   /** The distance of the route that was tried last. */
   distance = 0
+  /** How many stops were timed so far: a measure of work that is the same on every machine. */
+  effort = 0
   /** A job whose car waits, and whose way back is not in the route yet. */
   halfPlaced = -1
 
@@ -32,6 +34,15 @@ export class Workspace {
     this.spare = new Float64Array(capacity)
   }
 
+  /** Puts the stops into `nodes`, and returns their number with the base at both ends. */
+  stage(shift: number, order: readonly number[]): number {
+    const { nodes } = this
+    nodes[0] = baseNode(this.model, shift)
+    nodes.set(order, 1)
+    nodes[order.length + 1] = nodes[0]
+    return order.length + 2
+  }
+
   /** Whether the first `size` of `nodes` keep the plain rules: seats, windows, longest rides and the longest route. */
   fits(shift: number, size: number): boolean {
     const { line, nodes, boarded, model } = this
@@ -41,6 +52,7 @@ export class Workspace {
     let last = nodes[0] as number
     let aboard = 0
     let distance = 0
+    this.effort += size
     line.size = size
     line.limits = 0
     line.from[0] = from[last] as number

@@ -5,7 +5,7 @@ import { type TourModel, tourModelOf } from "./model"
 import { Tours } from "./state"
 
 const STEPS_PER_STOP = 40
-const MOST_STEPS = 12_000
+const MOST_STEPS = 5000
 const NEAREST = 80
 /** The temperatures, as shares of the minutes of travel per stop. */
 const HOT = 1
