@@ -108,6 +108,11 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./arrange")).run(argv),
   },
   {
+    name: "dispatch",
+    summary: ["自动派车：PROBLEM.json", "dispatch cars automatically: PROBLEM.json"],
+    run: async (argv) => (await import("./dispatch")).run(argv),
+  },
+  {
     name: "seat",
     summary: ["按文件排座（seat order：主席台次序）", "seat a meeting from files (seat order: order of a rostrum)"],
     run: async (argv) => (await import("./seat")).run(argv),

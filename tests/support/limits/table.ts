@@ -12,6 +12,7 @@ import { MOST_CHANGES } from "@/lib/cars/store/changes"
 import { PROBLEM_LIMITS as PROBLEM } from "@/lib/cli/arrange/limits"
 import { MAX_HEADER } from "@/lib/cli/backup-file"
 import { MOST_ADVISED } from "@/lib/cli/conflicts"
+import { DISPATCH_LIMITS as DISPATCH, DISPATCH_JSON } from "@/lib/cli/dispatch/limits"
 import { NAME_LINE_LIMITS } from "@/lib/cli/files/name-lines"
 import { MOST as MOST_ON_ROSTRUM } from "@/lib/cli/rostrum"
 import { PLAN_FILE_LIMITS } from "@/lib/cli/seat/plan-file"
@@ -123,6 +124,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     {
       input: "A problem for `arrange`",
       rows: n`${PROBLEM.meetings} meetings, ${PROBLEM.rooms} rooms, ${PROBLEM.grains} time grains, ${PROBLEM.people} people; meetings × grains ${PROBLEM.times}; meetings × rooms ${PROBLEM.places}; ${PROBLEM.length} grains in all meetings; ${PROBLEM.pairs} pairs of meetings that share a person`,
+    },
+    {
+      input: "A problem for `dispatch`",
+      size: n`${DISPATCH_JSON.mb} MB`,
+      rows: n`${DISPATCH.requests} requests, ${DISPATCH.vehicles} vehicles; ${DISPATCH.points} points, or travel times between ${DISPATCH.travel} places; times, loads and coordinates up to ${DISPATCH.number}`,
     },
     {
       input: "A schedule for `conflicts`",
