@@ -8,6 +8,7 @@ import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { crashPage, gonePage } from "../document"
+import { takeForm } from "../forms/take-form"
 import { type LinkContext, subPage } from "../sub-page"
 import { ownWords } from "../words"
 import { NoteList, pagePath, searchPart } from "./parts"
@@ -63,3 +64,14 @@ async function papersPage(link: string, search: URLSearchParams): Promise<Respon
 export const GET = route({}, async (request: Request, { params }: LinkContext) =>
   papersPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
 )
+
+/** The longest note in Chinese, percent-encoded (bytes). */
+const LARGEST = 30_000
+
+/** Takes a note, and leads back to the `page` of the `paper` on which it was written. */
+export const POST = route({ writes: true, bytes: LARGEST }, async (request: Request, { params }: LinkContext) => {
+  const search = new URL(request.url).searchParams
+  const page = `/materials/${encodeURIComponent(search.get("paper") ?? "")}?page=${Number(search.get("page")) || 1}&`
+  const fields = async (): Promise<unknown> => Object.fromEntries(new URLSearchParams(await request.text()))
+  return takeForm(request, { ...(await params), form: "save-note", page }, fields)
+})

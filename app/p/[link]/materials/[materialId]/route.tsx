@@ -11,7 +11,6 @@ import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { NoPage } from "../../column"
 import { crashPage, gonePage, htmlPage } from "../../document"
-import { takeForm } from "../../forms/take-form"
 import { ownWords } from "../../words"
 import { BUTTON, INPUT, NoteList, pagePath, searchPart } from "../parts"
 
@@ -50,7 +49,7 @@ function NoteForm({ link, words, paper, page, text }: AtPage & { text: string })
       link={link}
       failed={words.t("postFailed")}
       name="save-note"
-      to={`/materials/${paper.id}?page=${page}`}
+      to={`/materials?paper=${paper.id}&page=${page}`}
       fields={fields}
     >
       <label className="block">
@@ -141,7 +140,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
           words={words}
           notes={notes.filter((note) => note !== own)}
           papers={[paper]}
-          to={`/materials/${paper.id}?page=${page}`}
+          to={`/materials?paper=${paper.id}&page=${page}`}
         />
       </div>
     </>,
@@ -151,19 +150,4 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
 /** One page of a paper. It needs no script, so that any browser shows it. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<Params> }) =>
   readingPage(await params, new URL(request.url).searchParams).catch(crashPage),
-)
-
-/** The longest note in Chinese, percent-encoded (bytes). */
-const LARGEST = 30_000
-
-/** Takes a note, and leads back to the page on which it was written. */
-export const POST = route(
-  { writes: true, bytes: LARGEST },
-  async (request: Request, { params }: { params: Promise<Params> }) => {
-    const { link, materialId } = await params
-    const page = `/materials/${encodeURIComponent(materialId)}?page=${Number(new URL(request.url).searchParams.get("page")) || 1}&`
-    return takeForm(request, { link, form: "save-note", page }, async () =>
-      Object.fromEntries(new URLSearchParams(await request.text())),
-    )
-  },
 )
