@@ -23,7 +23,7 @@ test("two delegations are lodged from the hotel's list, moved by hand, printed a
   await seeText(page, "已导入 44 行")
   await tab("宾馆客房")
   await pressButton(page, "录入客房")
-  await sendDialog(page, { numbers: "405-401" }, "房号有误")
+  await sendDialog(page, { numbers: "405-401" }, "⚠ 房号有误")
   await sendDialog(page, { numbers: "401-403", price: "220" })
   await seeText(page, "47 间，90 个床位")
   await lookAt(page, "lodging-hotels")
