@@ -1,3 +1,4 @@
+import { costOfOneMore } from "@/lib/costs/rules/sums"
 import { mayEditArea, mayReadFindings } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import { eventDays } from "@/lib/events/rules/event-days"
@@ -94,6 +95,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
   }
   const chosen = everybody.find(({ person }) => person.id === view.person) ?? lacking[0]
   const holes = chosen && withWords ? await holesWithFillings(chosen, columns, snapshot, when.locale) : []
+  const firstFen = holes.reduce((sum, { fillings }) => sum + (fillings[0]?.fen ?? 0), 0)
   const may = ({ area }: Pick<CoverageColumn, "area">): boolean => mayEditArea(actor, membership, rightFor(area))
   const left = columns.flatMap(({ column, covered: { leftBehind } }) =>
     leftBehind?.ids.length ? { ...leftBehind, column } : [],
@@ -113,6 +115,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
     },
     chosen:
       chosen && withWords ? { person: chosen.person, holes: holes.map((hole) => ({ ...hole, may: may(hole) })) } : null,
+    withinQuota: costOfOneMore(snapshot, firstFen)?.withinQuota ?? null,
     leftBehind: {
       names: [...new Set(left.flatMap(({ ids }) => ids))].flatMap(
         (id) => listedAs(snapshot.participants, id)?.name ?? [],

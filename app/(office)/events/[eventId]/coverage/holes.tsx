@@ -14,10 +14,10 @@ import { yuanText } from "@/lib/kernel/money"
 import { fillHolesAction } from "./actions"
 
 type Hole = NonNullable<CoverageDesk["chosen"]>["holes"][number]
-type Props = { eventId: string; id: string; name: string; holes: readonly Hole[] }
+type Props = { eventId: string; id: string; name: string; holes: readonly Hole[]; withinQuota: boolean | null }
 
 /** One person's holes, each with a proposal, and one button for all that are ticked. */
-export function Holes({ eventId, id, name, holes }: Props): ReactNode {
+export function Holes({ eventId, id, name, holes, withinQuota }: Props): ReactNode {
   const t = useTranslations("coverage")
   const locale = useLocale()
   const router = useRouter()
@@ -99,7 +99,11 @@ export function Holes({ eventId, id, name, holes }: Props): ReactNode {
       </ul>
       {ticked.length > 0 ? (
         <div className="flex flex-col gap-2 p-4">
-          {fen > 0 ? <p className="m-0 text-[14px] text-ink-2">{t("costs", { yuan: yuanText(fen, locale) })}</p> : null}
+          {fen > 0 ? (
+            <p className="m-0 text-[14px] text-ink-2">
+              {t("costs", { yuan: yuanText(fen, locale), within: String(withinQuota) })}
+            </p>
+          ) : null}
           <Button tone="primary" busy={busy} onClick={fillAll}>
             {t("fill", { count: ticked.length })}
           </Button>

@@ -115,6 +115,7 @@ export default async function CoveragePage({ params, searchParams }: Props) {
                   id={chosen.person.id}
                   name={chosen.person.name}
                   holes={chosen.holes}
+                  withinQuota={desk.withinQuota}
                 />
               ) : (
                 <EmptyState title={t("complete")} />
