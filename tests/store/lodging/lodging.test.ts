@@ -207,6 +207,9 @@ test("lists are imported as they come and read back unchanged, and another event
 test("a substitute of the other sex gets a bed that suits, and undoing gives the old one back", async () => {
   const { eventId, organiser, idOf, asked, desk, confirm, rooms, usual, roomId, found } = await lodged("南山宾馆")
   await usual()
+  // Only those who are no deputies can send a substitute.
+  await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
+  accepted(await saveGroupNeed(organiser, { eventId, groups: ["OBSERVER"], ...nights }, NOW))
   const happened = {
     what: "substitute",
     who: idOf("王伟"),
@@ -224,14 +227,14 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
   expect(saidBy((await desk(ask)).lines, "lodging.beds")[2]).toMatch(
     /韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/,
   )
-  const { changeId } = accepted(await confirm(ask))
+  const { changeId } = accepted(await confirm(ask, { publish: false }))
   expect([await rooms(), await found()]).toEqual([{ 李龚: "301", 张三: "302", 赵四: "401", 韩雪梅: "401" }, []])
   accepted(await undoChange(organiser, { eventId, changeId }, later(6), "zh-CN"))
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })
 
   // A leave that keeps the bed leaves it to the table of coverage, where a hole is filled too.
   const leave = { what: "leave", who: idOf("赵四"), scope: "event", reason: "住院", approvedBy: "郑主任" }
-  accepted(await confirm(asked(leave, { answers: { [`lodging:release ${idOf("赵四")}`]: "" } })))
+  accepted(await confirm(asked(leave, { answers: { [`lodging:release ${idOf("赵四")}`]: "" } }), { publish: false }))
   expect(await found()).toEqual(["bed_left_behind"])
   accepted(await releaseLeftBehind(organiser, { eventId }, NOW))
   const id = idOf("周海燕")

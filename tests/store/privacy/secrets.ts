@@ -77,6 +77,10 @@ export async function eventWithSecrets() {
     data: { ...record, personId, eventId, reason: SECRETS.enteredReason.text, askedOn: "", byName: "主任" },
   })
 
+  const stay = { participationId: idOf("张三"), bed: 1, arrivesOn: "2027-01-12", leavesOn: "2027-01-14" }
+  const hotelRoom = { floor: "3", number: "301", beds: 2, stays: { create: stay } }
+  await db().hotel.create({ data: { eventId, name: "云溪宾馆", rooms: { create: hotelRoom } } })
+
   const reported = reportIncidentAsk.parse({ eventId, planId: null, place: "大礼堂", text: SECRETS.incidentLog.text })
   const { incidentId } = accepted(await reportIncident(organiser, reported, { now: later(0), locale: "zh-CN" }))
   const photo = Buffer.from(`\x89PNG ${SECRETS.photograph.text}`, "latin1")
