@@ -1,11 +1,9 @@
 import type { Font, Glyph } from "fontkit"
+import { Recent } from "@/lib/kernel/recent"
 import { letteringFontFiles, openFont } from "../fonts"
 
-/** A line of text as the places of its inked pixels. */
-export type Lettering = {
-  readonly width: number
-  readonly ink: readonly (readonly [y: number, from: number, to: number])[]
-}
+/** One glyph. `ink` has three numbers for each run of inked pixels: its row, its first column, and the column after its last. */
+export type Lettering = { readonly width: number; readonly ink: Int16Array }
 type Point = readonly [x: number, y: number]
 type Edge = readonly [Point, Point]
 
@@ -52,7 +50,7 @@ function edgesOf({ path }: Glyph, scale: number, baseline: number): Edge[] {
 function glyphLettering(glyph: Glyph, font: Font, rows: number): Lettering {
   const scale = (0.9 * rows) / font.unitsPerEm
   const edges = edgesOf(glyph, scale, 0.84 * rows)
-  const ink: [number, number, number][] = []
+  const ink: number[] = []
   for (let row = 0; row < rows; row++) {
     const y = row + 0.5
     const crossings = edges
@@ -62,27 +60,27 @@ function glyphLettering(glyph: Glyph, font: Font, rows: number): Lettering {
     let winding = 0
     for (const [at, { x, turn }] of crossings.entries()) {
       winding += turn
-      if (winding !== 0) ink.push([row, Math.round(x), Math.round(crossings[at + 1]?.x ?? x)])
+      if (winding !== 0) ink.push(row, Math.round(x), Math.round(crossings[at + 1]?.x ?? x))
     }
   }
-  return { width: Math.round(glyph.advanceWidth * scale), ink }
+  return { width: Math.round(glyph.advanceWidth * scale), ink: Int16Array.from(ink) }
 }
 
-/** A font keeps its glyphs, so each is drawn once. All lettering has the same height. */
-const drawn = new WeakMap<Glyph, Lettering>()
+/** The characters of names recur, so each is drawn once. */
+const drawn = new Recent<Lettering[]>(4000)
 /** Chinese and Latin characters stand alone. The letters of these scripts change with their neighbours. */
 const PIECES = /[\p{sc=Arabic}\p{sc=Tibetan}\p{sc=Mongolian}]+|./gu
 
-/** The glyphs of a text from left to right, `rows` pixels high. A character that no font has becomes a square. */
-export function lettering(text: string, rows: number): Lettering[] {
-  return (text.match(PIECES) ?? []).flatMap((piece) => {
-    const font = fontWith(piece)
-    if (!font) return lettering("□", rows)
-    const glyphs = [...piece].length > 1 ? font.layout(piece).glyphs : font.glyphsForString(piece)
-    return glyphs.map((glyph) => {
-      const letter = drawn.get(glyph) ?? glyphLettering(glyph, font, rows)
-      drawn.set(glyph, letter)
-      return letter
-    })
-  })
+function pieceLettering(piece: string, rows: number): Lettering[] {
+  const font = fontWith(piece)
+  if (!font) return pieceLettering("□", rows)
+  const glyphs = [...piece].length > 1 ? font.layout(piece).glyphs : font.glyphsForString(piece)
+  return glyphs.map((glyph) => glyphLettering(glyph, font, rows))
 }
+
+/** The glyphs of a text from left to right, `rows` pixels high. A character that no font has becomes a square. */
+export const lettering = (text: string, rows: number): Lettering[] =>
+  (text.match(PIECES) ?? []).flatMap((piece) => {
+    const key = `${rows} ${piece}`
+    return drawn.get(key) ?? drawn.set(key, pieceLettering(piece, rows))
+  })

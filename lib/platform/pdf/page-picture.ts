@@ -6,7 +6,7 @@ import { constants, deflateRawSync } from "node:zlib"
 /** Strips with an odd index are the bands that take a watermark. */
 export type PagePicture = { readonly width: number; readonly height: number; readonly strips: readonly Uint8Array[] }
 
-export const BAND_ROWS = 36
+export const BAND_ROWS = 32
 /** Where the bands begin, as parts of the height. */
 const BANDS_AT = [0.22, 0.5, 0.78]
 

@@ -1,5 +1,5 @@
 import { constants, crc32, inflateRawSync } from "node:zlib"
-import { lettering } from "./lettering"
+import { type Lettering, lettering } from "./lettering"
 import { BAND_ROWS, GREYS, PALETTE, type PagePicture, packedStrip } from "./page-picture"
 
 const whole = (value: number): Buffer => Buffer.from([value >>> 24, value >>> 16, value >>> 8, value])
@@ -34,7 +34,7 @@ function adlerOf(parts: readonly Sums[]): number {
 }
 
 /** For each colour of the palette, the one that it has under the watermark: darker, or lighter where it is dark already. */
-const MARKED = PALETTE.map(([red, green, blue], index) => {
+const MARKED = Uint8Array.from(PALETTE, ([red, green, blue], index) => {
   if (index < GREYS) return index < 4 ? index + 2 : index - 3
   const darker = index - (red > 0 ? 36 : 0) - (green > 0 ? 6 : 0) - (blue > 0 ? 1 : 0)
   return darker === index ? 2 : darker
@@ -43,6 +43,29 @@ const MARKED = PALETTE.map(([red, green, blue], index) => {
 /** Pixels between two repetitions of the text, and by which each band begins further right. */
 const GAP = 90
 const SIGNATURE = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
+
+/** A band with the letters repeated across it from `start`. Its sums follow from the few pixels that change. */
+function markedBand(band: Buffer, sums: Sums, width: number, letters: readonly Lettering[], start: number) {
+  const rows = Buffer.from(band)
+  let { low, high } = sums
+  for (let left = start; left < width; left += GAP)
+    for (const { ink, width: advance } of letters) {
+      for (let run = 0; run < ink.length; run += 3) {
+        const row = (ink[run] ?? 0) * (width + 1) + 1
+        const end = row + Math.min(width, left + (ink[run + 2] ?? 0))
+        for (let place = row + Math.max(0, left + (ink[run + 1] ?? 0)); place < end; place++) {
+          const colour = MARKED[band[place] ?? 0] ?? 0
+          const change = MODULUS + colour - (rows[place] ?? 0)
+          rows[place] = colour
+          low += change
+          high += change * (rows.length - place)
+        }
+      }
+      left += advance
+    }
+  const changed: Sums = { low: low % MODULUS, high: high % MODULUS, length: rows.length }
+  return { bytes: chunk("IDAT", packedStrip(rows, constants.Z_RLE)), sums: changed }
+}
 
 /** Prepares a page for its readers. The result makes the PNG for one of them, with `text` in its very pixels. */
 export function watermarker({ width, height, strips }: PagePicture): (text: string) => Buffer {
@@ -58,20 +81,9 @@ export function watermarker({ width, height, strips }: PagePicture): (text: stri
   })
   return (text) => {
     const letters = lettering(text, BAND_ROWS)
-    const marked = parts.map((part, at) => {
-      if (!part.band) return part
-      const rows = Buffer.from(part.band)
-      for (let left = (at * GAP) / 3; left < width; left += GAP)
-        for (const letter of letters) {
-          for (const [y, from, to] of letter.ink)
-            for (let x = Math.max(0, left + from); x < Math.min(width, left + to); x++) {
-              const place = y * (width + 1) + 1 + x
-              rows[place] = MARKED[part.band[place] ?? 0] ?? 0
-            }
-          left += letter.width
-        }
-      return { bytes: chunk("IDAT", packedStrip(rows, constants.Z_RLE)), sums: sumsOf(rows) }
-    })
+    const marked = parts.map((part, at) =>
+      part.band ? markedBand(part.band, part.sums, width, letters, (at * GAP) / 3) : part,
+    )
     // An empty last block ends the stream.
     const end = Buffer.concat([Buffer.from([3, 0]), whole(adlerOf(marked.map(({ sums }) => sums)))])
     return Buffer.concat([

@@ -96,7 +96,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
     <>
       {back}
       <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
-      <div className="flex flex-col gap-1 px-4 pb-2">
+      <div className="flex flex-col gap-1 px-4 py-2">
         <h1 className="m-0 break-words font-bold font-serif text-[1.15em]">
           {paper.title} {paper.isInternal ? <Badge tone="amber">{t("secrecies.internal")}</Badge> : null}
         </h1>
