@@ -40,7 +40,7 @@ export async function requestsOf(tx: Tx, where: Prisma.CarRequestWhereInput): Pr
 }
 
 /** One way of a request that has a car. Instants are minutes since the epoch. */
-export type ServedRide = {
+type ServedRide = {
   readonly leg: Leg
   readonly tripId: string
   readonly ticket: string

@@ -8,7 +8,7 @@ import { dayIn, isLive, whoOf } from "./rides"
 export const ruleWantsApproval = ({ approval }: CarSettings, places: readonly { far: boolean }[]): boolean =>
   approval === "ALL" || (approval === "FAR" && places.some(({ far }) => far))
 
-export const isSealed = (plan: Pick<CarPlan, "holidays" | "zone">, minute: number): boolean =>
+const isSealed = (plan: Pick<CarPlan, "holidays" | "zone">, minute: number): boolean =>
   plan.holidays.includes(dayIn(plan, minute))
 
 /**

@@ -7,7 +7,7 @@ import type { ReadLine } from "./line"
 /** What the form of a request opens with. */
 export type GivenRequest = Partial<Omit<RequestForm, "riderIds">> & { readonly riders: readonly Rider[] }
 
-export const payerText = (payer: Payer | null): string => (payer ? `${payer.kind}:${payer.id}` : "")
+const payerText = (payer: Payer | null): string => (payer ? `${payer.kind}:${payer.id}` : "")
 
 /** The payer that a form has chosen; undefined when it names none that can be. */
 export function payerOf(text: string, [first]: readonly string[]): Payer | null | undefined {

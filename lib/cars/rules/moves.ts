@@ -45,7 +45,7 @@ export function planAfter(plan: CarPlan, draft: Draft): CarPlan {
  * Who drives a vehicle then: its usual driver, or else a free driver of the office, first one who has no vehicle of their own. If
  * nobody can, it is the usual driver, so that the refusal says what keeps them.
  */
-export function driverFor(plan: CarPlan, vehicleId: string, span: Interval, draft: Draft = NO_CHANGE): string | null {
+function driverFor(plan: CarPlan, vehicleId: string, span: Interval, draft: Draft = NO_CHANGE): string | null {
   const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
   if (!vehicle) return null
   const holds = holdsBeside(plan, draft)
@@ -105,7 +105,7 @@ function joinTrip(plan: CarPlan, before: Draft, trip: PlannedTrip, [ride, back]:
 }
 
 /** Where a ride is put by hand. Without `at` it leaves when its riders want to; without `driverId`, see `driverFor`. */
-export type Placing = { readonly vehicleId: string; readonly at?: number; readonly driverId?: string }
+type Placing = { readonly vehicleId: string; readonly at?: number; readonly driverId?: string }
 
 /**
  * Gives a ride a vehicle, and takes it off the trip that it has. Where the vehicle has a trip at that time, the ride joins it. A

@@ -7,7 +7,7 @@ export const REQUEST_SHAPES = ["ONE_WAY", "RETURN", "WAIT"] as const
 export type RequestShape = (typeof REQUEST_SHAPES)[number]
 /** WAITING: for the approver. APPROVED: also when it needs no approval. RETURNED: sent back with a reason. */
 export const REQUEST_STATES = ["WAITING", "APPROVED", "RETURNED", "CANCELLED"] as const
-export type RequestState = (typeof REQUEST_STATES)[number]
+type RequestState = (typeof REQUEST_STATES)[number]
 export const LEGS = ["OUT", "BACK"] as const
 export type Leg = (typeof LEGS)[number]
 

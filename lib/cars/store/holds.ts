@@ -10,7 +10,7 @@ import { dayIn } from "../rules/rides"
 import { lockCars } from "./lock"
 
 /** Time of a vehicle and its driver that another noun needs. `cause` is its own word in capitals, such as BUS_RUN. */
-export type VehicleHold = Interval & {
+type VehicleHold = Interval & {
   readonly cause: string
   readonly causeId: string
   readonly vehicleId: string

@@ -24,7 +24,7 @@ import { renewHolds, writeDraft } from "./write"
 // These run in the caller's transaction, who has checked the right.
 
 /** `approvedByName`: somebody has approved it already, as part of something larger. */
-export type NewRequest = Pick<Wish, "fromId" | "toId" | "at"> &
+type NewRequest = Pick<Wish, "fromId" | "toId" | "at"> &
   Partial<Wish> & {
     readonly originKind: string
     readonly originKey?: string

@@ -106,7 +106,7 @@ test("a day of eight leaders and three cars is dispatched, argued with, and chan
 
   const timeline = page.getByRole("region", { name: "派车时间表" })
   await timeline.getByRole("button", { name: /北塘乡 3号车/ }).press("ArrowUp")
-  await seeText(page, /无法派车|不能这样派/)
+  await seeText(page, "无法派车")
   await page.keyboard.press("Escape")
   const evening = timeline.getByRole("button", { name: /^崔毅甲 高铁站 \d号车 18:/ })
   const before = await evening.getAttribute("aria-label")

@@ -20,7 +20,7 @@ import { useBoardWords } from "./use-words"
 const HOUR = 48
 const ROW = 68
 /** Minutes that a ride without a car is drawn at least, so that its name can be read. */
-const READABLE = 75
+const READABLE = 110
 
 const LOOKS = {
   PLANNED: "border-blue bg-blue-soft text-blue",
