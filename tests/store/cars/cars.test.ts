@@ -256,7 +256,8 @@ test("on a holiday a car needs a reason and the approver, unless it is on call",
 test("a ride follows its meeting and ends with a leave, and keeps its rider from other meetings but not from its own", async () => {
   const late = await lateDesk()
   const { eventId, organiser, opening, people } = late.session
-  const [name, participationId] = Object.entries(people).at(-1)
+  const name = "赵四"
+  const participationId = people[name]
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id: participationId } })
   const { form } = await formOfMeeting(organiser, opening)
   accepted(
