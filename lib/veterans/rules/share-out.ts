@@ -36,6 +36,19 @@ const placed = ({ stop }: RoundLine, where: Omit<Placement, "personId" | "result
 const inOrder = (lines: readonly RoundLine[], teamId: string, day: string): Placement[] =>
   lines.map((line, position) => placed(line, { teamId, day, position, minute: line.stop.minute }))
 
+const byHouse = (a: RoundLine, b: RoundLine): number =>
+  homeKey(a.address).localeCompare(homeKey(b.address), "zh", { numeric: true })
+
+/** The engine knows no way within an area, so there a team goes from house to house by their numbers. */
+function alongStreets(tour: readonly RoundLine[]): RoundLine[] {
+  let run = 0
+  const runs = groupedBy([...tour.entries()], ([at, { area, state }]) => {
+    if (area !== tour[at - 1]?.area || state === "visited" || tour[at - 1]?.state === "visited") run += 1
+    return run
+  })
+  return [...runs.values()].flatMap((entries) => entries.map(([, line]) => line).sort(byHouse))
+}
+
 /** Visits: the engine's tours. A tour that gains nobody keeps its order. */
 function visits({ facts: { round, travel }, teams, days, kept, waiting }: Sharing): Placement[] {
   const households = new Map<string, Household>()
@@ -63,11 +76,7 @@ function visits({ facts: { round, travel }, teams, days, kept, waiting }: Sharin
   return tours
     .filter(({ stops }) => stops.some((id) => isNew.has(id)))
     .flatMap(({ team, day, stops }) =>
-      inOrder(
-        stops.flatMap((id) => households.get(id) ?? []),
-        team,
-        day,
-      ),
+      inOrder(alongStreets(stops.flatMap((id) => households.get(id) ?? [])), team, day),
     )
 }
 
@@ -103,9 +112,7 @@ function appointments({ facts: { round }, teams, days, kept, waiting }: Sharing)
     emptiest.room += 1
   }
   let owed = 0
-  const queue = waiting.toSorted(
-    ([a], [b]) => a.area.localeCompare(b.area) || a.address.localeCompare(b.address, "zh", { numeric: true }),
-  )
+  const queue = waiting.toSorted(([a], [b]) => a.area.localeCompare(b.area) || byHouse(a, b))
   const coming = groups.flatMap(({ day, teamId, room }) => {
     const lines: RoundLine[] = []
     for (owed += room; owed > 0 && queue.length > 0; ) {

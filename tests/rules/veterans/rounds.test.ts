@@ -120,6 +120,10 @@ test("visits are shared out whole, a household together and each street in one g
   for (const tour of toursOf(lines)) {
     const areas = tour.map(({ area }) => area).filter((area, at, all) => area !== all[at - 1])
     expect(areas).toEqual([...new Set(areas)])
+    for (const street of groupedBy(tour, ({ area }) => area).values()) {
+      const houses = street.map(({ address }) => Number(/\d+/.exec(address)?.[0]))
+      expect(houses).toEqual(houses.toSorted((a, b) => a - b))
+    }
     expect(tour.every(({ minute }) => minute < 720 || (minute >= 840 && minute <= 1020))).toBe(true)
   }
   const later = linesOf(shared({ ...facts, veterans: [...facts.veterans, veteran(42)] }))

@@ -1,6 +1,9 @@
 import { beforeAll, expect, test } from "vitest"
 import { requestsOfOrigin } from "@/lib/cars/queries/requests"
+import { dispatchRequests } from "@/lib/cars/store/dispatch"
+import { saveDistance } from "@/lib/cars/store/places"
 import { cancelRequest } from "@/lib/cars/store/requests"
+import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { membersOn } from "@/lib/directory/queries/bodies"
 import { standingLinkByToken, standingLinksFor } from "@/lib/directory/queries/standing-links"
 import { issueStandingLink, revokeStandingLink } from "@/lib/directory/store/standing-links"
@@ -92,6 +95,19 @@ async function makeRound(kind: "festival" | "checkUp", title: string) {
   accepted(await saveTeam(keeper, { roundId, teamId: "", name: "第1组", others: "", leaderIds: [leaderId] }, NOW))
   accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
   return { roundId, teamId: (await db().roundTeam.findFirstOrThrow({ where: { roundId } })).id }
+}
+
+/** The dispatcher enters three cars and the missing travel times, and gives out the cars. */
+async function dispatchAll(): Promise<void> {
+  const toId = (await smallFleet("2027-01-05")).get("县人大机关")
+  const places = await db().place.findMany({ where: { OR: [{ home: true }, { name: "县医院" }] } })
+  const requestIds = (await requestsOfOrigin(db(), "round")).map(({ id }) => id)
+  const dispatched = await inTransaction(async (tx) => {
+    for (const { id } of places)
+      accepted(await saveDistance(tx, administrator, { fromId: id, toId, minutes: 5, kilometres: 2 }))
+    return dispatchRequests(tx, administrator, requestIds, NOW)
+  })
+  expect(accepted(dispatched).unserved).toEqual([])
 }
 
 async function linkBy(maker: UserActor) {
@@ -188,6 +204,11 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   expect(await rides()).toEqual({})
   expect(await closeRound(keeper, { roundId }, NOW)).toMatchObject({ refusal: { code: "round_missing", count: 3 } })
   accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
+  await dispatchAll()
+  const { lines } = await roundPage(keeper, roundId, NOW)
+  expect(lines.map(({ ride }) => `${ride.state} ${ride.cars.map(({ leg }) => leg)}`)).toEqual(
+    Array(3).fill("served OUT,BACK"),
+  )
 
   const refusal = { roundId, personId: await idOf("钱秀英"), note: "在外地" }
   accepted(await markStop(keeper, { ...refusal, was: "", result: "declined" }, NOW))
@@ -203,6 +224,7 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   accepted(await saveVeteran(keeper, veteranAsk.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
   await paper({ paper: "routes", round: roundId })
   await dies("赵德厚", { spouseName: "孙玉兰" })
+  expect(await db().trip.count({ where: { state: "PLANNED" } })).toBe(0)
   const [{ payload }] = await db().outboxMessage.findMany({ where: { kind: "veterans" } })
   expect(payload).toMatchObject({ name: "周海燕", text: expect.stringContaining("赵德厚已去世") })
   expect(await rides()).toEqual({ 李守信: "滨河小区 2027-01-12 08:10 RETURN" })
@@ -263,7 +285,8 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   const next = await db().round.findMany({ where: { id: { not: roundId } }, include: { teams: true } })
   expect(next).toMatchObject([{ title: "2028年春节慰问", fromDay: "2027-12-31", teams: [{ leaderId }] }])
 
-  await db().participation.create({ data: { eventId: OFFICE_ID, personId, category: "STAFF" } })
+  // The message about his car has put him on the list of the office.
+  expect(await db().participation.count({ where: { eventId: OFFICE_ID, personId } })).toBe(1)
   accepted(await eraseUnlisted(administrator, { personId }))
   const left = [
     await db().task.findMany(),

@@ -1,4 +1,5 @@
 import { carRuleOf } from "@/lib/cars/queries/rule"
+import { dispatchRequests } from "@/lib/cars/store/dispatch"
 import { placeNamed, saveDistance } from "@/lib/cars/store/places"
 import { issueStandingLink } from "@/lib/directory/store/standing-links"
 import { accept } from "@/lib/kernel/outcome"
@@ -7,6 +8,7 @@ import { db, inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { previewRoll } from "@/lib/veterans/queries/import"
 import { veteransOf } from "@/lib/veterans/queries/roll"
+import { RIDE_ORIGIN } from "@/lib/veterans/queries/round"
 import type { StopResult } from "@/lib/veterans/schema/phone"
 import { type RoundKind, roundAsk, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { recordDeath } from "@/lib/veterans/store/deaths"
@@ -168,6 +170,9 @@ export async function veterans(office: DemoOffice): Promise<void> {
     "check-up",
     await report(office, roundId, (index) => (index === 17 ? "declined" : index > 21 ? "visited" : ""), now),
   )
-  // At noon, so that today's dispatch board is left as it is.
-  must("pick-up", await shareOutRound(organiser, { roundId, anew: false }, at(today, "12:00")))
+  // The next working day is left to the leaders' requests on the dispatch board.
+  must("pick-up", await shareOutRound(organiser, { roundId, anew: false }, at(workingDayAfter(today, 1), "12:00")))
+  const firstDay = { originKind: RIDE_ORIGIN, at: { lt: at(workingDayAfter(today, 3), "00:00") } }
+  const requestIds = (await db().carRequest.findMany({ where: firstDay })).map(({ id }) => id)
+  must("cars", await inTransaction((tx) => dispatchRequests(tx, organiser, requestIds, now)))
 }
