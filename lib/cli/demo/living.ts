@@ -9,6 +9,7 @@ import { must } from "./must"
 import type { DemoOffice } from "./office"
 import { carAccounts } from "./parts/car-accounts"
 import { cars } from "./parts/cars"
+import { busesAndMeals } from "./parts/buses-and-meals"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
 import { sessionCosts } from "./parts/costs"
@@ -31,6 +32,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   comingSession,
   lodging,
   sessionPapers,
+  busesAndMeals,
   thisWeek,
   officeDuty,
   cars,

@@ -7,6 +7,8 @@ import { roomsWeek } from "@/lib/bookings/queries/week"
 import { statementsFor } from "@/lib/car-accounts/queries/allowances"
 import { boardFor } from "@/lib/cars/queries/board"
 import { workingDayAfter } from "@/lib/cli/demo/days"
+import { busesFor, pickUpRequests } from "@/lib/buses/queries/desk"
+import { splitParties } from "@/lib/buses/rules/propose"
 import { loadLivingDemo } from "@/lib/cli/demo/living"
 import { must } from "@/lib/cli/demo/must"
 import { bodyIdOf } from "@/lib/cli/demo/office"
@@ -29,6 +31,7 @@ import { lettersFor } from "@/lib/letters/queries"
 import { lodgingFor } from "@/lib/lodging/queries/desk"
 import { materialsOf } from "@/lib/materials/queries/materials"
 import { isMissing, isReadable } from "@/lib/materials/rules/standing"
+import { mealsFor } from "@/lib/meals/queries/meals"
 import { noticeBoard } from "@/lib/notices/queries/notices"
 import { clock, followClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -103,6 +106,24 @@ test("twelve papers are handed out: one can be read, and one numbered copy is no
   expect(papers.map(({ state }) => state)).toEqual(Array(12).fill("handedOut"))
   expect(papers.filter((paper) => isReadable(paper, clock.now()))).toHaveLength(1)
   expect(papers.flatMap(({ copies }) => copies.filter(isMissing))).toHaveLength(1)
+})
+
+test("the coming session has its delegations on buses, its pick-ups asked for and its meals counted", async () => {
+  const [actor, now] = [as("ORGANISER"), clock.now()]
+  const [{ id }] = await eventsOf(actor, false)
+  const { shuttles, context } = await busesFor(actor, id, now)
+  const delegations = new Set(
+    context.participants.filter(({ category }) => category === "DEPUTY").map(({ groupId }) => groupId),
+  )
+  expect([delegations.size, shuttles.length > 0, shuttles.flatMap(({ withoutBus }) => withoutBus)]).toEqual([
+    9,
+    true,
+    [],
+  ])
+  expect(splitParties(shuttles, context).filter((key) => delegations.has(key))).toEqual([])
+  expect((await pickUpRequests(id)).size).toBe(3)
+  const { sittings } = await mealsFor(actor, id, now)
+  expect(sittings.filter(({ name, planned }) => name === "午餐" && planned.total > 300)).toHaveLength(4)
 })
 
 test("last year's session has all its records, and the coming one is in preparation", async () => {
