@@ -85,7 +85,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
     severity: "warning",
     find: (part) => {
       const { receipts, arrivals } = part.buses
-      const read = receipts.flatMap(({ participationId, due, doubt }) =>
+      const read = receipts().flatMap(({ participationId, due, doubt }) =>
         doubt === "night" && due ? { participationId, at: due } : [],
       )
       const entered = arrivals.filter(
@@ -103,7 +103,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
     severity: "warning",
     find: (part) => {
       const { receipts, arrivals } = part.buses
-      const byRail = receipts.filter(
+      const byRail = receipts().filter(
         ({ station, service, due }) => (station !== "" || service !== "") && (due ?? Infinity) > part.now,
       )
       const ids = [...byRail, ...unsent(arrivals, part.presence, part.now)].map(

@@ -1,5 +1,6 @@
 import type { EventPart } from "@/lib/findings/rules/details"
 import { toMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
 import { lodgedOf } from "@/lib/lodging/rules/nights"
@@ -62,6 +63,7 @@ function receiptsOf({ UnitReply, Arrival: entered }: Read, { event, presence }: 
 function facts(rows: Read, earlier: Earlier, holds: BusHolds = new Map()): BusPart {
   const plan = planOf(rows)
   const hotels = new Map(Array.from(lodgedOf(earlier.lodging), ([id, { hotel }]) => [id, hotel.name]))
+  const readReceipts = oncePer((read: Read) => receiptsOf(read, earlier))
   const shuttles = shuttlesOf(plan, { ...earlier, hotels })
   return {
     buses: {
@@ -70,7 +72,7 @@ function facts(rows: Read, earlier: Earlier, holds: BusHolds = new Map()): BusPa
       shuttles,
       unheld: unheldRuns(shuttles, holds),
       arrivals: arrivalsOf(rows.Arrival),
-      receipts: receiptsOf(rows, earlier),
+      receipts: () => readReceipts(rows),
     },
   }
 }

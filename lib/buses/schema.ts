@@ -97,8 +97,8 @@ export type BusFacts = BusPlan & {
   /** The ids of runs of fleet vehicles that the ledger does not hold. Only an installation knows. */
   readonly unheld: readonly string[]
   readonly arrivals: readonly Arrival[]
-  /** What receipts say of arrivals, where it has not been entered. */
-  readonly receipts: readonly ReceiptArrival[]
+  /** What receipts say of arrivals, where it has not been entered. Reading their words is slow, and most callers need none. */
+  readonly receipts: () => readonly ReceiptArrival[]
 }
 
 /** What the leader's phone shows. Phones keep it: only add to it. Instants are minutes since the epoch. */

@@ -20,6 +20,7 @@ export async function busesFor(actor: Actor, eventId: string, now: Date) {
     ...buses,
     event,
     context,
+    receipts: maySeeNeeds(actor, membership) ? buses.receipts() : [],
     now: toMinutes(now),
     coming: stillToCome(buses.shuttles, toMinutes(now)),
     nameOf: (id: string | null): string => names.get(id ?? "") ?? "",
@@ -52,7 +53,7 @@ export const placeNames = async ({ plans }: BusDesk): Promise<string[]> =>
 export async function pickUpRequests(eventId: string, tx: Tx = db()): Promise<Map<string, ServedRequest>> {
   const requests = await servedRequests(tx, {
     originKind: PICK_UP_ORIGIN,
-    payerEventId: eventId,
+    originKey: { startsWith: eventId },
     state: { not: "CANCELLED" },
   })
   return new Map(requests.map((request) => [request.originKey, request]))

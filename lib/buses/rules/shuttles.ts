@@ -160,8 +160,9 @@ export function absentRiders(plan: BusPlan, coming: readonly Shuttle[], presence
 
 /** From the first departure of a run to its last arrival. */
 export function runTime(run: BusRun, meeting: Interval): Interval {
-  const legs = LEGS.flatMap((leg) => legTime(run, leg, meeting) ?? [])
-  return { from: Math.min(...legs.map(({ from }) => from)), to: Math.max(...legs.map(({ to }) => to)) }
+  const out = legTime(run, "out", meeting)
+  const back = legTime(run, "back", meeting)
+  return { from: (out ?? back ?? meeting).from, to: (back ?? out ?? meeting).to }
 }
 
 /** The leader of a bus, and those whose usual bus it is. Once it has runs, only those who ride on one of them. */

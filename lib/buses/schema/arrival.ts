@@ -20,7 +20,7 @@ export type Arrival = {
   readonly fetched: boolean
   /** What their receipt said when this was entered, so that a newer receipt is noticed. */
   readonly receiptText: string
-  /** The pick-up that the dispatcher has for them; "" before that. */
+  /** The pick-up that the dispatcher has for them; "" before that. It begins with the id of the event. */
   readonly pickUpKey: string
 }
 

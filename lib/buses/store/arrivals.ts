@@ -93,7 +93,7 @@ export const removeArrival = (
 /** Enters the arrivals of all receipts that leave no doubt. The others stay on the page. Refuses no_receipt_readable. */
 export const takeReceipts = (actor: UserActor, { eventId, station }: z.output<typeof takeReceiptsAsk>, now: Date) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses }) => {
-    const taken = buses.receipts.flatMap(({ due, doubt, text, ...receipt }): Arrival[] => {
+    const taken = buses.receipts().flatMap(({ due, doubt, text, ...receipt }): Arrival[] => {
       const before = buses.arrivals.find(({ participationId }) => participationId === receipt.participationId)
       if (due === null || (doubt !== null && (doubt !== "no_station" || station === ""))) return []
       const { destination = "", fetched = true, pickUpKey = "" } = before ?? {}

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/audit/store"
+import { cancelRequest } from "@/lib/cars/store/requests"
 import { maySeeEvent } from "@/lib/events/policy"
 import { inEventAs } from "@/lib/events/store/lock"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -9,10 +10,12 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import type { Job } from "@/lib/nouns/schema"
-import { db } from "@/lib/platform/db"
+import { db, inTransaction } from "@/lib/platform/db"
 import { holdsOfBuses } from "../queries/holds"
 import { spansInUse } from "../rules/holds"
+import { PICK_UP_ORIGIN } from "../schema/arrival"
 import { holdBuses } from "./holds"
+import { syncPickUps } from "./pick-ups"
 
 /** Moves the holds of fleet vehicles after their meetings, which the board, an import or an undo has moved. */
 export async function followMeetings(now: Date): Promise<void> {
@@ -45,4 +48,23 @@ export async function followMeetings(now: Date): Promise<void> {
   }
 }
 
-export const jobs: readonly Job[] = [{ name: "bus_holds", everySeconds: 60, run: followMeetings }]
+/** Changes or cancels the requests of pick-ups to come whose people have been deleted, or whose event has. */
+export async function followPeople(now: Date): Promise<void> {
+  const stale = await db().$queryRaw<{ requestId: string; key: string; eventId: string | null }[]>`
+    SELECT asked.id AS "requestId", asked."originKey" AS key, e.id AS "eventId"
+    FROM "CarRequest" asked LEFT JOIN "Event" e ON e.id = split_part(asked."originKey", ' ', 1)
+    WHERE asked."originKind" = ${PICK_UP_ORIGIN} AND asked.at > ${now} AND asked.state <> 'CANCELLED'
+      AND (SELECT count(*) FROM "Arrival" WHERE "pickUpKey" = asked."originKey")
+        < greatest(1, (SELECT count(*) FROM "CarRider" WHERE "requestId" = asked.id))`
+  for (const { requestId, key, eventId } of stale)
+    await (eventId
+      ? inEventAs(THE_PROGRAM, eventId, maySeeEvent, (tx, event) =>
+          syncPickUps({ tx, actor: THE_PROGRAM, event, now }, [key]),
+        )
+      : inTransaction((tx) => cancelRequest(tx, THE_PROGRAM, { requestId }, now)))
+}
+
+export const jobs: readonly Job[] = [
+  { name: "bus_holds", everySeconds: 60, run: followMeetings },
+  { name: "pick_ups", everySeconds: 60, run: followPeople },
+]

@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { ServedRequest } from "@/lib/cars/queries/requests"
 import { placeNamed } from "@/lib/cars/store/places"
 import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/store/requests"
+import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -20,11 +21,13 @@ import type { ToCall } from "./write"
 /** How many a pick-up takes while the office has no vehicle. */
 const USUAL_SEATS = 4
 
+type Syncing = Omit<Writing, "actor"> & { readonly actor: Actor }
+
 const hasLeft = (request?: ServedRequest): boolean => request?.rides.some(({ state }) => state !== "PLANNED") ?? false
 
 /** Makes or changes the request of one pick-up. Its purpose is read by the office's dispatcher, in the office's language. */
 async function writeRequest(
-  { tx, actor, event, now }: Writing,
+  { tx, actor, event, now }: Syncing,
   { key, station, destination, at, heads, arrivals }: PickUp,
   participants: readonly Participant[],
   request?: ServedRequest,
@@ -56,7 +59,7 @@ async function writeRequest(
  * Brings the dispatcher's requests for these pick-ups up to date with the stored arrivals. One whose car has left stays as it is, and
  * its driver has to be called. Refuses as the requests do.
  */
-export async function syncPickUps(writing: Writing, keys: readonly string[]): Promise<Outcome<ToCall>> {
+export async function syncPickUps(writing: Syncing, keys: readonly string[]): Promise<Outcome<ToCall>> {
   const { tx, actor, event, now } = writing
   const touched = [...new Set(keys)].filter((key) => key !== "")
   const toCall: string[] = []
@@ -95,7 +98,7 @@ export async function regroup(
   const grouped = groupArrivals(
     all.filter(({ participationId }) => !ids.has(participationId)),
     loose,
-    { seats: largest.seats ?? USUAL_SEATS, isOpen, newKey: newId },
+    { seats: largest.seats ?? USUAL_SEATS, isOpen, newKey: () => `${event.id} ${newId()}` },
   )
   for (const { participationId, pickUpKey, destination } of grouped)
     await tx.arrival.update({ where: { participationId }, data: { pickUpKey, destination } })

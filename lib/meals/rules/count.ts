@@ -5,7 +5,8 @@ import type { LodgingPart, PeoplePart } from "@/lib/lodging/facts"
 import { resolveScope } from "@/lib/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/meetings/schema"
 import type { Participant } from "@/lib/people/schema"
-import { whoComes } from "@/lib/presence/rules/at-meeting"
+import { type Presence, whoComes } from "@/lib/presence/rules/at-meeting"
+import type { Held } from "@/lib/presence/rules/scope"
 import type { RoomDto } from "@/lib/venues/schema"
 import { type CountedSitting, type DinerFacts, type Diners, diners, type Sitting } from "../schema"
 import { countsOf, portionOf } from "./orders"
@@ -18,16 +19,30 @@ export type MealContext = DinerFacts &
   BusPart & { readonly meetings: readonly MeetingPlan[]; readonly rooms: readonly RoomDto[] }
 
 /** Those whom a sitting is for, whether they come or not. */
-function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): string[] {
+function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): Participant[] {
   const { audience, categories, choices } = sitting
   const ofMeeting = new Set(audience === "meeting" && meeting ? resolveScope(meeting.scopes, context.participants) : [])
   const lodged = audience === "lodged" ? lodgedAt(sitting, context.lodging, context.event.zone) : new Set()
   const inAudience = ({ id, standsForId }: Participant): boolean =>
     audience === "everybody" ? !standsForId : ofMeeting.has(id) || lodged.has(id)
   const inCategory = ({ category }: Participant): boolean => categories.length === 0 || categories.includes(category)
-  return context.participants
-    .filter((person) => choices.has(person.id) || (inAudience(person) && inCategory(person)))
-    .map(({ id }) => id)
+  return context.participants.filter((person) => choices.has(person.id) || (inAudience(person) && inCategory(person)))
+}
+
+/** `whoComes`, which is asked only about those who have asked for leave and their substitutes: a few among thousands. */
+function comingOf(invited: readonly Participant[], presence: Presence, occasion: Held): string[] {
+  const inDoubt = new Set(
+    [...presence.values()].flat().flatMap(({ participationId, substituteId }) => [participationId, substituteId]),
+  )
+  const ids = invited.map(({ id }) => id)
+  return [
+    ...ids.filter((id) => !inDoubt.has(id)),
+    ...whoComes(
+      ids.filter((id) => inDoubt.has(id)),
+      presence,
+      occasion,
+    ),
+  ]
 }
 
 function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): Diners {
@@ -43,7 +58,7 @@ function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: M
   const eating = diners.parse({})
   eating.unlisted = sitting.extra + sitting.extraPacked + drivers.all
   eating.unlistedPacked = sitting.extraPacked + drivers.packed
-  for (const id of whoComes(invitedTo(sitting, meeting, context), context.presence, occasion)) {
+  for (const id of comingOf(invitedTo(sitting, meeting, context), context.presence, occasion)) {
     const choice = sitting.choices.get(id)
     if (choice === "skips" || (!choice && notArrived.has(id))) continue
     const along = context.along.get(id) ?? 0

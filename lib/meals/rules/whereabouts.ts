@@ -35,7 +35,8 @@ export function onTheRoadAt(
   sitting: Interval & { readonly place: string; readonly meetingId: string | null },
   { shuttles, arrivals }: BusFacts,
 ): { people: Set<string>; busIds: Set<string> } {
-  const away = shuttles.flatMap((shuttle) => {
+  const underWay = shuttles.filter(({ meeting, runs }) => runs.some((run) => overlaps(runTime(run, meeting), sitting)))
+  const away = underWay.flatMap((shuttle) => {
     const isThere = sitting.place.includes(shuttle.venue) || shuttle.meeting.id === sitting.meetingId
     const rides = ridesOf([shuttle])
     return shuttle.runs.filter((run) =>

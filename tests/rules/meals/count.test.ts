@@ -5,6 +5,7 @@ import { orderWithout } from "@/lib/meals/rules/erased"
 import { countsOf, differenceOf, differing, servingsOf, withServings } from "@/lib/meals/rules/orders"
 import { storedWaves, wavesOf } from "@/lib/meals/rules/waves"
 import type { Sitting } from "@/lib/meals/schema"
+import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { leaveSpan } from "@/lib/presence/rules/scope"
 import { person } from "@/tests/support/plain"
 import { arrival, bus, contextOf, EVENT, onLeave, run } from "../buses/ground"
@@ -77,6 +78,15 @@ test("who arrives after a sitting is not counted, and who is still on the way ge
     ordinary: ["b", "staff"],
     packed: ["b"],
   })
+})
+
+test("a substitute eats in the place of whom they stand for, and only once if they are on the list anyway", () => {
+  const listed = [...participants, person("instead", { standsForId: "a" })]
+  const eating = (presence: Presence) =>
+    counted(mealContext({ ...around, participants: listed, presence })).diners.ordinary.toSorted()
+  expect(eating(new Map())).toEqual(["a", "b", "staff"])
+  expect(eating(onLeave("a", undefined, "instead"))).toEqual(["b", "instead", "staff"])
+  expect(eating(onLeave("a", undefined, "b"))).toEqual(["b", "staff"])
 })
 
 test("waves hold whole delegations, and a late name changes nobody's wave", () => {

@@ -26,7 +26,7 @@ export function busAndMealFacts({ context, sittings, arrivals, unheld, ...plan }
     plan: context,
     presence: context.presence,
     stages: [],
-    buses: { ...plan, arrivals, unheld, receipts: [], shuttles: shuttlesOf(plan, context) },
+    buses: { ...plan, arrivals, unheld, receipts: () => [], shuttles: shuttlesOf(plan, context) },
     meals: { sittings: countSittings(sittings, mealContext(context, {}, plan)) },
   }
 }

@@ -6,7 +6,7 @@ import { delayArrival, removeArrival, saveArrival, sendPickUps, takeReceipts } f
 import { markBoarding } from "@/lib/buses/store/boarding"
 import { removeBus, saveBus, saveRuns } from "@/lib/buses/store/buses"
 import { coverage } from "@/lib/buses/store/coverage"
-import { followMeetings } from "@/lib/buses/store/jobs"
+import { followMeetings, followPeople } from "@/lib/buses/store/jobs"
 import { leaderView } from "@/lib/buses/store/leader"
 import { adoptRiders, seatRiders } from "@/lib/buses/store/riders"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -228,4 +228,9 @@ test("arrivals from receipts become requests for cars, which follow a late train
   )
   accepted(await removeArrival(organiser, { eventId, participationId: idOf("张三") }, now))
   expect(await requests()).toEqual(["17:20 李龚"])
+  await followPeople(now)
+  expect(await requests()).toHaveLength(1)
+  await db().participation.delete({ where: { id: idOf("李龚") } })
+  await followPeople(now)
+  expect(await requests()).toEqual([])
 })

@@ -1,10 +1,13 @@
 import { expect, test } from "vitest"
+import { nextTime } from "@/lib/event-file/schema/file"
+import { exportEvent } from "@/lib/event-file/store/export"
+import { uploadEvent } from "@/lib/event-file/store/import"
 import { toMinutes } from "@/lib/kernel/interval"
 import { undoChange } from "@/lib/late-change/store/undo"
 import { handbookParts } from "@/lib/meals/queries/handbook"
 import { mealsFor } from "@/lib/meals/queries/meals"
 import { waiting } from "@/lib/meals/queries/waiting"
-import { countsOf, orderState, seenCounts } from "@/lib/meals/rules/orders"
+import { countsOf, differing, orderState, seenCounts } from "@/lib/meals/rules/orders"
 import { planMealsAsk, saveSittingAsk } from "@/lib/meals/schema/asks"
 import { coverage } from "@/lib/meals/store/coverage"
 import { enterServed, orderMeal } from "@/lib/meals/store/orders"
@@ -184,4 +187,23 @@ test("a late change amends the order and its undo restores it; other changes are
     await inTransaction((tx) => column.release({ tx, actor: organiser, event, now }, [idOf("赵四"), idOf("王伟")])),
   )
   expect([await ordered(), (await read()).coverOf(id), (await read()).leftBehind]).toEqual([5, "has", undefined])
+})
+
+test("an event's file brings its orders and riders along, and next year's copy only the plan", async () => {
+  const { eventId, organiser, opening: meetingId, idOf } = await withLunches()
+  const runs = { create: { meetingId, before: 40, minutes: 15 } }
+  const riders = { create: { participationId: idOf("王伟") } }
+  await db().bus.create({ data: { eventId, name: "1号车", seats: 9, driverPhone: "13900000601", runs, riders } })
+  const fileOf = async (personalData: boolean) =>
+    Buffer.from((await exportEvent(organiser, eventId, { personalData, packed: false }, now)).bytes)
+  const copied = async (next: object) => {
+    const copy = accepted(await uploadEvent(organiser, await fileOf(true), nextTime.parse(next), now))
+    const { sittings, context, nameOf } = await mealsFor(organiser, copy.eventId, now)
+    const [{ diners, ordered, priceFen, waves }] = sittings
+    const kept = { priceFen, waves: waves.length, riders: context.buses.shuttles[0].runs[0].riders.map(nameOf) }
+    expect(kept).toEqual({ priceFen: 4250, waves: 2, riders: ["王伟"] })
+    return ordered && differing(ordered, diners)
+  }
+  expect([await copied({}), await copied({ startsOn: "2028-01-12" })]).toEqual([[], null])
+  expect(String(await fileOf(false))).not.toMatch(/13900000601|halal/)
 })

@@ -61,6 +61,21 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
     const people = { create: { personId } }
     return db().booking.create({ data: { roomId, title: "例会", ...span, bookedById: "", bookedByName: "", people } })
   },
+  "Arrival.participationId": ({ participationId }) => db().arrival.create({ data: { participationId, dueAt: NOW } }),
+  "Boarding.participationId": async ({ eventId, meetingId, participationId }) => {
+    const boardings = { create: { participationId, leg: "out", mark: "aboard", at: NOW } }
+    const runs = { create: { meetingId, before: 40, minutes: 15, boardings } }
+    return db().bus.create({ data: { eventId, name: "2号车", seats: 9, runs } })
+  },
+  "Bus.leaderId": ({ eventId, participationId: leaderId }) =>
+    db().bus.create({ data: { eventId, name: "1号车", seats: 9, leaderId } }),
+  "BusRider.participationId": ({ participationId }) => db().busRider.create({ data: { participationId } }),
+  "RideChoice.participationId": ({ participationId, meetingId }) =>
+    db().rideChoice.create({ data: { participationId, meetingId } }),
+  "MealChoice.participationId": ({ eventId, participationId }) =>
+    db().sitting.create({
+      data: { eventId, name: "午餐", ...span, choices: { create: { participationId, choice: "packed" } } },
+    }),
   "ChannelChoice.participationId": ({ participationId }) =>
     db().channelChoice.create({ data: { participationId, channels: ["mail"] } }),
   "CheckInCard.participationId": ({ participationId }) =>

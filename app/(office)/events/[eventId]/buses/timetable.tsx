@@ -52,7 +52,7 @@ function RunForm({ desk, departure }: Props & { departure?: Departure }) {
       tone={shuttles.length > 0 ? undefined : "primary"}
       label={t(departure ? "change" : "addRuns")}
       about={departure?.about}
-      lead={t("runsLead")}
+      lead={t(departure ? "changeRunsLead" : "runsLead")}
       submit={t("save")}
       action={saveRunsAction}
       fixed={{ eventId: event.id, ...(departure && { meetingIds: [departure.shuttle.meeting.id] }) }}
