@@ -1,3 +1,4 @@
+import { columnsRead, readEventRows } from "@/lib/events/queries/rows"
 import type { EventHead } from "@/lib/events/schema"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -14,7 +15,9 @@ import type { RoomDto } from "@/lib/venues/schema"
 import { busFacts } from "../facts"
 import type { BusContext, BusFacts } from "../schema"
 import { busTables } from "../tables"
-import { rowsOfFacts } from "./rows"
+
+/** Those that the facts read, and those that lead them to their event. */
+const TABLES = { ...peopleTables, ...unitTables, ...busTables }
 
 export type EventBuses = {
   readonly buses: BusFacts
@@ -31,7 +34,7 @@ export const eventStateOf = async (eventId: string, tx: Tx = db()): Promise<Even
 export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventBuses> {
   const state = given ?? (await eventStateOf(event.id, tx))
   const rooms = await plainRooms(tx)
-  const rows = await rowsOfFacts({ ...peopleTables, ...unitTables, ...busTables }, busFacts, event.id, tx)
+  const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [busFacts]), tx })
   const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx) })
   return { buses, context: { ...state, rooms, hotels: buses.hotels } }
 }

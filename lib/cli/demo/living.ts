@@ -7,9 +7,9 @@ import { sessionStart } from "./days"
 import { DEMO_TITLE, loadSession } from "./load-session"
 import { must } from "./must"
 import type { DemoOffice } from "./office"
+import { busesAndMeals } from "./parts/buses-and-meals"
 import { carAccounts } from "./parts/car-accounts"
 import { cars } from "./parts/cars"
-import { busesAndMeals } from "./parts/buses-and-meals"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
 import { sessionCosts } from "./parts/costs"
@@ -32,12 +32,12 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   comingSession,
   lodging,
   sessionPapers,
-  busesAndMeals,
   thisWeek,
   officeDuty,
   cars,
   carAccounts,
   veterans,
+  busesAndMeals,
   sessionCosts,
   visits,
 ]

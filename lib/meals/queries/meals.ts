@@ -1,7 +1,7 @@
 import { mayPlanLogistics, mayReadLogistics, maySeeNeeds } from "@/lib/buses/policy"
 import { busesOf } from "@/lib/buses/queries/buses"
-import { rowsOfFacts } from "@/lib/buses/queries/rows"
 import { eventFor } from "@/lib/events/queries/access"
+import { columnsRead, readEventRows } from "@/lib/events/queries/rows"
 import type { EventHead } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -16,6 +16,9 @@ import type { MealContext } from "../rules/count"
 import type { MealFacts } from "../schema"
 import { mealTables } from "../tables"
 
+/** Those that the facts read, and those that lead them to their event. */
+const TABLES = { ...peopleTables, ...unitTables, ...mealTables }
+
 export type EventMeals = MealFacts & { readonly context: MealContext }
 
 /** The meals of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
@@ -24,7 +27,7 @@ export async function mealsOf(event: EventHead, tx: Tx = db(), given?: EventStat
   const { participants, presence, meetings, rooms } = context
   const lodging = await lodgingOf(event, tx, { participants, presence })
   const earlier = { event, participants, presence, meetings, rooms, lodging, buses }
-  const rows = await rowsOfFacts({ ...peopleTables, ...unitTables, ...mealTables }, mealFacts, event.id, tx)
+  const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [mealFacts]), tx })
   const { meals } = mealFacts.of(rows, earlier)
   return { ...meals, context: { ...earlier, diets: meals.diets, along: meals.along } }
 }

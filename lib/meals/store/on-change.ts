@@ -59,15 +59,22 @@ const counts: Responder = {
     const touched = after.sittings.flatMap((is): Touched[] => {
       const was = before.sittings.find(({ id }) => id === is.id)
       if (!was || is.from <= toMinutes(now)) return []
-      const ids = differing(was.diners, is.diners)
-      return ids.length > 0 || was.from !== is.from || was.to !== is.to ? [{ was, is, ids }] : []
+      const others = differing(was.diners, is.diners)
+      return others.length > 0 || was.from !== is.from || was.to !== is.to ? [{ was, is, ids: others }] : []
     })
+    // Whether a newcomer gets a bed is decided in the same change, and is stored by the time that this is applied.
+    const forLodged = after.sittings.filter(({ audience, from }) => audience === "lodged" && from > toMinutes(now))
+    const newcomers = change.after.participants.filter(({ id }) => !listedAs(change.before.participants, id))
+    const withBed = newcomers
+      .filter(({ id }) => forLodged.length > 0 && !forLodged.some((sitting) => eats(sitting, id)))
+      .map(({ id, name }) => ({ key: `bed ${id}`, words: say((t) => t("onChange.withBed", { name })) }))
+    const ids = new Set([...touched.flatMap((sitting) => sitting.ids), ...newcomers.map(({ id }) => id)])
     return {
-      lines: linesOf(touched, change),
+      lines: [...linesOf(touched, change), ...withBed],
       async apply(applying) {
         const moved = touched.filter(({ was, is }) => is.ordered && was.from !== is.from).map(({ is }) => is.id)
         await applying.tx.sitting.updateMany({ where: { id: { in: moved } }, data: { amended: true } })
-        return accept(await amendOrders(applying, [...new Set(touched.flatMap(({ ids }) => ids))].map(applying.idOf)))
+        return accept(await amendOrders(applying, [...ids].map(applying.idOf)))
       },
     }
   },

@@ -15,7 +15,7 @@ test("riders are shared out over buses, and a leader counts them without a netwo
   const eventId = await sample.eventId()
   const staff = await peopleOf("STAFF")
   const page = await signedIn("zuzhi", `/events/${eventId}/buses`)
-  for (const { id: leaderId } of staff.slice(0, 3)) {
+  for (const [at, { id: leaderId }] of staff.slice(0, 3).entries()) {
     await pressButton(page, "添加车辆")
     await sendDialog(page, {
       seats: 115,
@@ -24,6 +24,7 @@ test("riders are shared out over buses, and a leader counts them without a netwo
       driverName: "吴一凡",
       driverPhone: "13900000101",
     })
+    await seeText(page, `${at + 1} 辆车`)
   }
   await pressButton(page, "安排班次")
   await lookAt(page, "bus-runs")
@@ -73,6 +74,7 @@ test("arrivals in receipts become pick-ups, and a late train moves one", async (
   const page = await signedIn("zuzhi", `/events/${eventId}/buses/arrivals`)
   await pressButton(page, "全部登记")
   await sendDialog(page)
+  await seeText(page, "待提交调度")
   await seeText(page, "凌晨 02:00 到达，请核实是否为下午")
   await pressButton(page, "分组并提交调度")
   await sendDialog(page, { destination: "云溪宾馆" })

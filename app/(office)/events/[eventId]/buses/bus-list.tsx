@@ -49,7 +49,14 @@ function BusForm({ desk, fleet, bus }: Props & { bus?: Bus }) {
       fixed={{ eventId: desk.event.id, busId: bus?.id ?? null, revision: bus?.revision }}
     >
       <FieldGroup least={200}>
-        <TextField name="name" label={t("busNameLabel")} required maxLength={20} defaultValue={bus?.name ?? nextName} />
+        <TextField
+          key={bus?.name ?? nextName}
+          name="name"
+          label={t("busNameLabel")}
+          required
+          maxLength={20}
+          defaultValue={bus?.name ?? nextName}
+        />
         <TextField
           name="seats"
           label={t("seats")}
