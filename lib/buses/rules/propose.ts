@@ -25,11 +25,23 @@ export function runsFrom(hotel: string | undefined, runs: readonly LoadedRun[]):
 }
 
 function partiesAt({ runs, withoutBus }: Shuttle, context: BusContext): Party[] {
-  const together = groupedBy(withoutBus, (id) => `${partyOf(context, id)} ${context.hotels.get(id) ?? ""}`)
+  // Whoever has no hotel boards with the guests of their delegation.
+  const lodged = withoutBus.filter((id) => context.hotels.has(id))
+  const hotelOfParty = new Map(lodged.map((id) => [partyOf(context, id), context.hotels.get(id)]))
+  const hotelOf = (id: string): string | undefined => context.hotels.get(id) ?? hotelOfParty.get(partyOf(context, id))
+  const stopsOf = new Map(
+    [undefined, ...new Set(context.hotels.values())].map((hotel) => [
+      hotel,
+      runsFrom(hotel, runs)
+        .map(({ busId }) => busId)
+        .join(),
+    ]),
+  )
+  const together = groupedBy(withoutBus, (id) => `${partyOf(context, id)} ${stopsOf.get(hotelOf(id))}`)
   const aboard = new Map(runs.map((run) => [run, groupedBy(run.riders, (id) => partyOf(context, id))]))
   return [...together.values()].map((people) => {
     const [first = ""] = people
-    const possible = runsFrom(context.hotels.get(first), runs)
+    const possible = runsFrom(hotelOf(first), runs)
     const fellows = (run: LoadedRun): number => aboard.get(run)?.get(partyOf(context, first))?.length ?? 0
     const [home] = possible.filter((run) => fellows(run) > 0).sort((a, b) => fellows(b) - fellows(a))
     return { people, buses: possible.map(({ busId }) => busId), home: home?.busId }

@@ -87,12 +87,12 @@
 
 #let sign(part) = page(flipped: true, footer: none, margin: 14mm, layout(room => {
   let title(size) = text(size: size, weight: "bold", fill: seal, part.title)
-  align(center + horizon, stack(
-    spacing: 14mm,
+  block(width: room.width, height: room.height, align(center + horizon, stack(
+    spacing: 22mm,
     text(size: 26pt, part.head),
     title(170pt * calc.min(1, 0.95 * room.width / measure(title(170pt)).width)),
     text(size: if part.text.clusters().len() > 60 { 18pt } else { 34pt }, weight: "bold", part.text),
-  ))
+  )))
 }))
 
 // Six names to a row, or nine smaller ones where a ballot is long, so that it stays one sheet.

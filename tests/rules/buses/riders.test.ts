@@ -53,6 +53,11 @@ test("guests board at their hotel, and those without a bed can be left to make t
   expect([runs.map(({ riders }) => riders), ownWay]).toEqual([[["g0-1"], ["g0-0"]], ["g0-2"]])
 })
 
+test("a delegation stays together although only some of it have a bed", () => {
+  const context = contextOf([4], { hotels: new Map([["g0-0", "云溪宾馆"]]) })
+  expect(ridersOf(sharedOut(planOf([9, 9]), context), context).map(({ length }) => length)).toEqual([4, 0])
+})
+
 test("where only one bus runs, those of the other get a seat on it for that meeting alone", () => {
   const scopes = [{ role: "ATTEND", kind: "GROUP", ref: "g1", participationId: null }]
   const meetings = [
