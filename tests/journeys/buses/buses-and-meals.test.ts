@@ -90,7 +90,7 @@ test("meals are planned and ordered, a diet changes the order, and the differenc
   const page = await signedIn("zuzhi", `/events/${eventId}/meals`)
   await pressButton(page, "按会期排餐")
   await lookAt(page, "meal-plan-form")
-  await sendDialog(page, { place: "云溪宾馆餐厅", "meals.0.price": "二十" }, "请按元填写")
+  await sendDialog(page, { place: "云溪宾馆餐厅", "meals.0.price": "二十" }, "⚠ 请按元填写")
   await sendDialog(page, { "meals.0.price": "20", "meals.1.price": "60" })
   await page.getByRole("link", { name: "1月12日 周二 早餐" }).click()
   await pressButton(page, "确认已报餐")
