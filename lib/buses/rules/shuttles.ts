@@ -166,7 +166,10 @@ export function runTime(run: BusRun, meeting: Interval): Interval {
 }
 
 /** The leader of a bus, and those whose usual bus it is. Once it has runs, only those who ride on one of them. */
-export function usualRiders({ seats, shuttles, buses }: BusFacts, { id, leaderId }: Bus): string[] {
+export function usualRiders(
+  { seats, shuttles, buses }: BusPlan & Pick<BusFacts, "shuttles">,
+  { id, leaderId }: Bus,
+): string[] {
   const leaders = new Set(buses.map((bus) => bus.leaderId))
   const usual = seatIndex(seats).get(null) ?? new Map<string, string | null>()
   const runs = shuttles.flatMap((shuttle) => shuttle.runs.filter(({ busId }) => busId === id))
