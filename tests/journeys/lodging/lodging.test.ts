@@ -55,7 +55,7 @@ test("two delegations are lodged from the hotel's list, moved by hand, printed a
       `select "participationId" as id, number, "sharesAs" from "Stay" join "HotelRoom" room on room.id = "roomId" order by number, bed`,
     )
   const before = await stays()
-  const [man, woman] = ["MALE", "FEMALE"].map((sex) => before.find(({ sharesAs }) => sharesAs === sex))
+  const [man, woman] = ["MALE", "FEMALE"].map((sex) => before.findLast(({ sharesAs }) => sharesAs === sex))
   const chip = page.locator(`[data-guest="${man?.id}"]`)
   const room = (number = "") => page.getByRole("listitem", { name: `云溪宾馆 ${number}` })
   await chip.press("Enter")
