@@ -24,7 +24,7 @@ const ROOMS = [2, 3, 4, 5, 6].flatMap((floor) =>
   })),
 )
 
-/** The delegations from outside the county town sleep in one hotel, with some observers who come from afar. */
+/** The delegations from outside the county town sleep in one hotel, with a few others who stay overnight. */
 export async function lodging({ organiser, now, session: { eventId } }: DemoOffice): Promise<void> {
   must("hotel", await saveHotel(organiser, { eventId, hotelId: null, ...HOTEL }, now))
   must("singles", await saveSingleRule(organiser, { eventId, upToRank: 0, titles: ["团长"] }, now))
@@ -42,10 +42,12 @@ export async function lodging({ organiser, now, session: { eventId } }: DemoOffi
   })
   must("delegations", await saveGroupNeed(organiser, must("rooms", asked), now))
   const allocated = await inLodging(organiser, eventId, now, async (open) => {
-    const { participants, needs } = open.lodging
-    const observers = participants.filter(({ category, sex }) => category === "OBSERVER" && sex !== null)
+    const { participants, presence, needs } = open.lodging
+    const others = participants.filter(
+      ({ id, sex }) => sex !== null && !presence.has(id) && !open.situation.lodgers.has(id),
+    )
     const nights = { ...usualNights(open.event), arrivesOn: open.event.startsOn, single: null, stepFree: false }
-    const further = observers.slice(0, LODGED - needs.length)
+    const further = others.reverse().slice(0, Math.max(0, LODGED - needs.length))
     await writeNeeds(
       open,
       further.map(({ id }) => ({ participationId: id, ...nights })),
