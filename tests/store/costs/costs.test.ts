@@ -33,7 +33,7 @@ async function fill(eventId: string): Promise<string[]> {
   const ids = [newId(), newId(), newId()]
   for (const [at, name] of ["王建国", "张志强", "赵春生"].entries()) {
     const { id: personId } = await db().person.create({ data: { name, sex: "MALE" } })
-    await db().participation.create({ data: { id: ids[at], eventId, personId, category: "DEPUTY" } })
+    await db().participation.create({ data: { id: ids[at], eventId, personId, category: "DEPUTY", listNumber: at } })
   }
   const nights = { arrivesOn: "2027-01-11", leavesOn: "2027-01-13" }
   const { id: hotelId } = await db().hotel.create({ data: { eventId, name: "云溪宾馆" } })
