@@ -152,7 +152,11 @@ export async function printMeals(
   return handOutReport(
     actor,
     desk.event,
-    { report: { title, subtitle: desk.event.title, blocks }, format, people: [] },
+    {
+      report: { title, subtitle: desk.event.title, blocks, landscape: paper === "kitchen" && sittingId === "" },
+      format,
+      people: [],
+    },
     when,
   )
 }
