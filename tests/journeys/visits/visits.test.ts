@@ -12,6 +12,8 @@ const DAY = "2027-01-06"
 
 async function enter(page: Page, button: string | RegExp, fields?: Record<string, string | number>): Promise<void> {
   await page.getByRole("button", { name: button }).first().press("Enter")
+  // A dialog takes the focus a moment after it opens, and would take it from the button that sends it.
+  await page.getByRole("dialog").locator(":focus").waitFor()
   await sendDialog(page, fields)
 }
 
@@ -75,6 +77,7 @@ test("a visit of four guests goes from its letter to its settlement", async () =
   await page.reload()
   await seeText(page, "陈国平于 2027-01-07 批准")
   await enter(page, "登记收款")
+  await seeText(page, "收到来宾交费")
   await enter(page, "办理结算")
   await enter(page, "更正", { part: "meals", amount: "-40", reason: "食堂少收" })
   expect(await readPaper(page, "接待方案", "visit-plan")).toMatch(/顾明远.*考察代表联络站.*云溪宾馆201.*高铁站/)
@@ -97,6 +100,7 @@ test("the session's budget is held against its quota, signed and printed", async
   await pressButton(page, "选择代表")
   await page.getByRole("dialog").getByRole("checkbox").nth(1).check()
   await sendDialog(page)
+  await seeText(page, "24,480.00 元")
   await enter(page, "核定预算")
   await seeText(page, "已核定")
   await lookAtAll(page, "costs-whole")
