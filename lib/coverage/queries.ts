@@ -78,7 +78,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
     columns.map(({ covered }) => covered),
   )
   const everybody = table.flatMap(({ people }) => people)
-  const lacking = everybody.filter((one) => holesOf(one) > 0)
+  const lacking = everybody.filter((covered) => holesOf(covered) > 0)
   const withWords = maySeeCells(actor, membership)
   const line = ({ person: { id, name }, covers }: PersonCover) => ({
     id,
@@ -89,7 +89,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
     })),
   })
   const groupLine = ({ key, people, counts }: GroupCover) => {
-    const named = key === view.group ? people : people.filter((one) => holesOf(one) > 0).slice(0, NAMED)
+    const named = key === view.group ? people : people.filter((covered) => holesOf(covered) > 0).slice(0, NAMED)
     const { groupName = "", category = "DEPUTY" } = people[0]?.person ?? {}
     return { key, groupName, category, size: people.length, counts, people: named.map(line) }
   }
@@ -109,7 +109,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
     total: {
       people: everybody.length,
       lacking: lacking.length,
-      holes: lacking.reduce((sum, one) => sum + holesOf(one), 0),
+      holes: lacking.reduce((sum, covered) => sum + holesOf(covered), 0),
       waiting: everybody.filter(({ covers }) => covers.includes("waiting") && !covers.includes("hole")).length,
       away: away.size,
     },

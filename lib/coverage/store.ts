@@ -45,7 +45,7 @@ export async function fillHoles(
       if (key === undefined || covered.coverOf(id) !== "hole") return []
       return Promise.resolve(covered.fillings?.(id)).then((all) => ({
         column,
-        filling: all?.find((one) => one.key === key),
+        filling: all?.find((offer) => offer.key === key),
       }))
     }),
   )

@@ -55,7 +55,7 @@ async function fillings({ event, now }: CoverageAsk, id: string): Promise<Fillin
       locale,
     ),
   )
-  const moved = found.reduce((sum, one) => sum + one.moved, 0)
+  const moved = found.reduce((sum, seated) => sum + seated.moved, 0)
   return [{ key: "recommended", words, because: say((t) => t("seat.because", { moved })) }]
 }
 

@@ -38,7 +38,7 @@ export default async function HandbookPage({ params, searchParams }: Props) {
   const t = wordsFor(locale, "handbook")
   const address = (ask: Record<string, string>): string => paperAddress(eventId, "handbook", { readers, ...ask })
   const editions = CATEGORIES.filter(
-    (one) => one === readers || paper.plan.people.some(({ category }) => category === one),
+    (other) => other === readers || paper.plan.people.some(({ category }) => category === other),
   )
   const prints = (await printsOf(edition, readers)).map(({ id, versionNumber, createdAt, userName, corrections }) => ({
     key: id,
@@ -69,10 +69,10 @@ export default async function HandbookPage({ params, searchParams }: Props) {
       />
       <Tabs
         label={t("editions")}
-        tabs={editions.map((one) => ({
-          href: `/events/${eventId}/handbook?readers=${one}`,
-          label: t("edition", { readers: categoryWords(paper, one) }),
-          here: one === readers,
+        tabs={editions.map((other) => ({
+          href: `/events/${eventId}/handbook?readers=${other}`,
+          label: t("edition", { readers: categoryWords(paper, other) }),
+          here: other === readers,
         }))}
       />
       <div className="flex flex-col gap-4">
