@@ -4,6 +4,8 @@ import type { Role, UserActor } from "@/lib/kernel/actor"
 
 const as = (role: Role): UserActor => ({ kind: "user", id: "1", name: "甲", role })
 const DAY = ["meetingList", "command", "runSheets", "duty", "incidents"]
+const LOGISTICS = ["coverage", "buses", "lodging", "meals", "materials", "handbook"]
+const OF_CLERKS = ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness", ...DAY, ...LOGISTICS]
 const ALL = [
   "overview",
   "people",
@@ -18,7 +20,9 @@ const ALL = [
   "attendance",
   "absences",
   "readiness",
+  "costs",
   ...DAY,
+  ...LOGISTICS,
 ]
 
 describe("everybody sees the pages that are their business", () => {
@@ -26,12 +30,9 @@ describe("everybody sees the pages that are their business", () => {
     ["ADMINISTRATOR", [], ALL],
     ["ORGANISER", [], ALL],
     ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences"].includes(page))],
-    ["CLERK", ["tasks"], ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness", ...DAY]],
-    [
-      "CLERK",
-      ["people", "notices"],
-      ["overview", "people", "schedule", "tasks", "publish", "notices", "print", "attendance", "readiness", ...DAY],
-    ],
+    ["CLERK", ["tasks"], OF_CLERKS],
+    ["CLERK", ["people", "notices"], [...OF_CLERKS, "people", "notices"]],
+    ["CLERK", ["logistics"], [...OF_CLERKS, "costs"]],
     ["DOOR", [], ["overview", "people", "schedule", "seating", "attendance", "runSheets", "incidents", "meetingList"]],
   ] as const)("%s in charge of %j", (role, areas, pages) => {
     expect(eventPagesOf(as(role), { areas }).toSorted()).toEqual(pages.toSorted())
