@@ -59,7 +59,7 @@ export type CostFigures = {
   readonly lines: readonly CostLine[]
 }
 
-export type Signature = { readonly at: Date; readonly byName: string }
+type Signature = { readonly at: Date; readonly byName: string }
 /** Signed figures. Their lines end with the corrections. */
 export type CostStatement = Omit<CostFigures, "lines"> &
   Signature & { readonly id: string; readonly note: string; readonly lines: readonly (CostLine & Signature)[] }

@@ -30,7 +30,7 @@ export const printedRows = z.array(z.object({ key: z.string(), page: z.int(), te
 export type PrintedRow = z.output<typeof printedRows>[number]
 
 /** Lines one below the other. Lengths are in millimetres from the top left corner of an A5 page, and `size` is in points. */
-export type TextRun = {
+type TextRun = {
   readonly x: number
   readonly y: number
   readonly width: number

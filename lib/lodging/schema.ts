@@ -55,7 +55,7 @@ export type EnteredNeed = {
 }
 
 /** The nights of a whole delegation, or else of a whole category. */
-export type GroupNeed = Nights & { readonly groupId: string | null; readonly category: Category | null }
+type GroupNeed = Nights & { readonly groupId: string | null; readonly category: Category | null }
 
 /** A room alone goes to the ranks up to this one (0: none), and to those with one of these duties or posts. */
 export type SingleRule = { readonly upToRank: number; readonly titles: readonly string[] }

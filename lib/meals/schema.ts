@@ -4,10 +4,10 @@ import type { Category } from "@/lib/people/schema"
 
 /** 自助餐, 桌餐, 盒饭. */
 export const MEAL_STYLES = ["buffet", "tables", "packed"] as const
-export type MealStyle = (typeof MEAL_STYLES)[number]
+type MealStyle = (typeof MEAL_STYLES)[number]
 /** Whom a sitting is for: all on the list, those with a bed, the people of its meeting, or only those who are named. */
 export const AUDIENCES = ["everybody", "lodged", "meeting", "named"] as const
-export type Audience = (typeof AUDIENCES)[number]
+type Audience = (typeof AUDIENCES)[number]
 export const MEAL_CHOICES = ["eats", "packed", "skips"] as const
 export type MealChoice = (typeof MEAL_CHOICES)[number]
 /** `other`: a wish in the person's own words, such as an allergy. */

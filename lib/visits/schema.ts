@@ -62,7 +62,7 @@ export type VisitLetter = {
   readonly fileName: string
 }
 
-export type VisitApproval = {
+type VisitApproval = {
   readonly state: ApprovalState
   readonly approverName: string
   readonly askedByName: string

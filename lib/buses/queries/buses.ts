@@ -24,7 +24,7 @@ export type EventBuses = {
   readonly context: BusContext & { readonly rooms: readonly RoomDto[] }
 }
 
-export const eventStateOf = async (eventId: string, tx: Tx = db()): Promise<EventState> => ({
+const eventStateOf = async (eventId: string, tx: Tx = db()): Promise<EventState> => ({
   participants: await participantsOf(eventId, tx),
   meetings: await meetingPlansOf(eventId, tx),
   presence: await presenceOf(eventId, tx),

@@ -41,7 +41,7 @@ export function withSeats(
   return { ...plan, seats: [...plan.seats.filter((seat) => !replaced.has(seatKey(seat))), ...put] }
 }
 
-export const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
+const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
   absentOf([id], presence, heldOf(meeting)).length > 0
 
 /** When a run is on the road in this direction. Null when it does not drive that way. */

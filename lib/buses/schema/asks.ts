@@ -51,7 +51,7 @@ export const seatRidersAsk = inEvent.extend({
   meetingId: someId.default(null),
   to: z.string().max(64),
 })
-export const ridersWish = z.object({
+const ridersWish = z.object({
   /** Those who have a bus are placed again too. */
   anew: z.boolean().default(false),
   /** Those without a bed make their own way. */

@@ -50,7 +50,7 @@ export async function registerFor(
   return { ...desk, period, trips: trips.map((trip) => shownTo(desk, trip)), fleet, prices }
 }
 
-export type DriverNote = Readonly<{ nonce: string; kind: string; note: string; at: Date }>
+type DriverNote = Readonly<{ nonce: string; kind: string; note: string; at: Date }>
 export type RegisterTrip = RegisterContext & { readonly trip: TripSheet; readonly notes: readonly DriverNote[] }
 
 /** One trip, with what its driver has reported of breakdowns and delays. */

@@ -4,7 +4,7 @@ import { accountDay } from "./money"
 
 const FLEET_LISTS = ["vehicles", "drivers", "places", "requests"] as const
 /** A year ("2027") or a month ("2027-03"). */
-export const periodInput = z.string().regex(/^2[01]\d\d(?:-(?:0[1-9]|1[0-2]))?$/)
+const periodInput = z.string().regex(/^2[01]\d\d(?:-(?:0[1-9]|1[0-2]))?$/)
 
 export const slipsAsk = z.union([z.object({ trip: idInput }), z.object({ day: accountDay })])
 

@@ -36,7 +36,7 @@ export type SheetRide = {
   readonly waitingMinutes: number
 }
 
-export type SheetStop = Stop & {
+type SheetStop = Stop & {
   readonly place: string
   readonly address: string
   readonly home: boolean

@@ -6,8 +6,8 @@ import { COST_PARTS, STAGES } from "../schema"
 
 const typed = z.string().trim().max(20)
 /** An amount as it is typed in yuan, read as fen. */
-export const signedYuan = typed.transform(fenOf).pipe(z.int())
-export const yuan = signedYuan.pipe(z.int().min(0))
+const signedYuan = typed.transform(fenOf).pipe(z.int())
+const yuan = signedYuan.pipe(z.int().min(0))
 /** A rate for one person: it is multiplied, so it has to be small. */
 export const yuanRate = yuan.refine((fen) => fen <= 1_000_000)
 const yuanOrNone = typed

@@ -1,6 +1,6 @@
 import type { Travel } from "../schema"
 
-export type TourTeam = {
+type TourTeam = {
   readonly id: string
   /** Where its tours begin and end. Without a base they begin at their first stop. */
   readonly base?: string
@@ -22,7 +22,7 @@ export type TourStop = {
 }
 
 /** The stops of a team on a day, in their order. */
-export type TourOrder = { readonly team: string; readonly day: string; readonly stops: readonly string[] }
+type TourOrder = { readonly team: string; readonly day: string; readonly stops: readonly string[] }
 
 export type TourProblem = {
   readonly travel: Travel

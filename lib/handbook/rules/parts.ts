@@ -17,7 +17,7 @@ import { nameOrder } from "@/lib/people/rules/name-order"
 import { CATEGORIES, type Category, type Participant } from "@/lib/people/schema"
 
 /** Those who only listen or report get the notes and their own meetings, and no list of people. */
-export const getsLists = (readers: Category): boolean => readers !== "AUDITOR" && readers !== "PRESS"
+const getsLists = (readers: Category): boolean => readers !== "AUDITOR" && readers !== "PRESS"
 
 type Timed = SnapshotMeeting & { readonly startsAt: string; readonly endsAt: string }
 type Ground = {

@@ -23,7 +23,7 @@ export function hindranceOf(guest: Guest, room: GuestRoom, others: readonly Gues
 }
 
 /** The guests of an allocation by the id of their room. */
-export const guestsByRoom = (guests: readonly Guest[], allocation: Allocation): Map<string | undefined, Guest[]> =>
+const guestsByRoom = (guests: readonly Guest[], allocation: Allocation): Map<string | undefined, Guest[]> =>
   groupedBy(guests, ({ id }) => allocation.get(id))
 
 function shortageOf(guest: Guest, rooms: readonly GuestRoom[], inRoom: (room: GuestRoom) => Guest[]): Shortage {

@@ -1,7 +1,7 @@
 import type { Beds, Hotel, HotelRoom, Stay } from "../schema"
 
 /** 2 before 10, and A2 before A10. */
-export const compareLabels = new Intl.Collator("zh-CN", { numeric: true }).compare
+const compareLabels = new Intl.Collator("zh-CN", { numeric: true }).compare
 
 /** The rows in the order that `Beds` promises, with only its columns. */
 export function bedsInOrder(hotels: readonly Hotel[], rooms: readonly HotelRoom[], stays: readonly Stay[]): Beds {

@@ -54,7 +54,7 @@ export const singleRuleAsk = inEvent.extend({
 })
 
 /** rest: those who have a room keep it if they can. all: only those who were placed by hand or have checked in do. */
-export const ALLOCATION_SCOPES = ["rest", "all"] as const
+const ALLOCATION_SCOPES = ["rest", "all"] as const
 export type AllocationScope = (typeof ALLOCATION_SCOPES)[number]
 export const adoptAllocationAsk = inEvent.extend({ scope: z.enum(ALLOCATION_SCOPES), seen: words(40) })
 
@@ -87,7 +87,7 @@ export const saveBillAsk = hotelAsk.extend({
     .max(2 * MOST_NIGHTS),
 })
 
-export const LODGING_IMPORTS = ["rooms", "guests"] as const
+const LODGING_IMPORTS = ["rooms", "guests"] as const
 export type LodgingImport = (typeof LODGING_IMPORTS)[number]
 export const lodgingFileAsk = inEvent.extend({
   what: z.enum(LODGING_IMPORTS),

@@ -16,7 +16,7 @@ import { type Calendar, deadlineOf } from "./times"
 import { labelOf, type PlaceWords } from "./words"
 
 /** `materials`: those that the sheet is about. `people`: everybody, in walking order. */
-export type SheetContext = EventState &
+type SheetContext = EventState &
   Calendar &
   PlaceWords & {
     readonly locale: Locale
@@ -25,7 +25,7 @@ export type SheetContext = EventState &
     readonly people: readonly Placed[]
   }
 /** `people`: the ids of those whom it names. The `qr` of a badge holds the text of its code. */
-export type Sheet = { readonly blocks: readonly ReportBlock[]; readonly people: readonly string[] }
+type Sheet = { readonly blocks: readonly ReportBlock[]; readonly people: readonly string[] }
 
 const seatOf = (person: Placed | undefined, { changes }: SheetContext): string =>
   person?.seat ? seatWords(person.seat, changes) : ""

@@ -53,7 +53,7 @@ export const noonBreak = ({ startMinute, endMinute }: Round): number =>
   startMinute < NOON.from && endMinute > NOON.to ? NOON.to - NOON.from : 0
 
 /** Whether a person belongs to a round's roll. An open round follows the office's roll; a closed one keeps its own. */
-export function isDue(round: Round, veteran: Veteran, stop: Stop | undefined, today: string): boolean {
+function isDue(round: Round, veteran: Veteran, stop: Stop | undefined, today: string): boolean {
   if (round.closed) return stop?.counted ?? false
   if (!isOnRoll(veteran, round.fromDay > today ? round.fromDay : today) || veteran.fromDay > round.untilDay)
     return false

@@ -10,7 +10,6 @@ export const LONGEST_HEALTH = 2000
 
 /** 老干部, or 遗属: the surviving spouse of one. */
 export const STANDINGS = ["veteran", "spouse"] as const
-export type Standing = (typeof STANDINGS)[number]
 
 /** The texts that are kept of a veteran, each with its greatest length. Form, import and export follow this table. */
 export const TEXT_LIMITS = {

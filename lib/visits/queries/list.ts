@@ -18,7 +18,7 @@ export type VisitLine = {
 }
 
 const PAGE = 30
-export const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
+const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
 const CLOSED: Prisma.VisitWhereInput = { OR: [{ cancelledAt: { not: null } }, { event: SETTLED }] }
 
 /** One page of the actor's visits: the open ones by their first day, or the settled and cancelled ones, the latest first. */

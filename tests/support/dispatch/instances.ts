@@ -1,6 +1,6 @@
 import { drawn, nextState } from "@/lib/kernel/random"
 
-export type FileStop = { place: number; from: number; to: number; service: number }
+type FileStop = { place: number; from: number; to: number; service: number }
 /** A problem of `huiwu dispatch`, with nothing left out. */
 export type Instance = {
   points?: [number, number][]
