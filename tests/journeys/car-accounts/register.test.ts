@@ -29,7 +29,7 @@ async function enter(phone: Page, label: RegExp, km: number): Promise<void> {
 }
 
 test("a driver reports without a network, a reading is corrected, and the month's statement adds up", async () => {
-  const page = await signedIn("guanli", "/cars/import")
+  const page = await signedIn("admin", "/cars/import")
   const list = "车辆,车牌号,核载人数,驾驶员,联系电话\n2号车,云A23456,5,吴一帆,13900000002\n"
   await page.locator("[type=file]").setInputFiles({ name: "车辆.csv", mimeType: "text/csv", buffer: Buffer.from(list) })
   await seeText(page, "可坐 4 名乘客")
