@@ -5,7 +5,7 @@ import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
 import { makeDatabase } from "@/tests/support/clone"
 import { runScript, said } from "@/tests/support/crash"
-import { rows } from "../steps/database"
+import { rows, sample } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
@@ -18,9 +18,6 @@ useBrowser(undefined, async () => {
   await grantToProgram(demo.url, demo.programUrl)
   return demo
 })
-
-const session = async (): Promise<string> =>
-  `/events/${(await rows<{ id: string }>(`select "eventId" as id from "Stay" group by 1 order by count(*) desc`))[0]?.id}`
 
 /** Whether somebody has a bed, and a seat on a bus. */
 async function holdings(name: string): Promise<boolean[]> {
@@ -46,7 +43,7 @@ async function publishChange(page: Page, event: string): Promise<void> {
 }
 
 test("a late name is complete in six clicks, her absence leaves nothing behind, and the handbook gets its slip", async () => {
-  const event = await session()
+  const event = `/events/${await sample.eventId()}`
   const page = await signedIn("zuzhi", `${event}/handbook`)
   await lookInBoth(page, "handbook")
   expect(await readPaper(page, "拼版装订（A4）", "handbook-booklet")).toMatch(/云溪宾馆/)

@@ -41,7 +41,7 @@ export async function readPaper(page: Page, link: string, name: string): Promise
   let text = ""
   for (const language of ["en", "zh-CN"]) {
     await speak(page, language)
-    const answer = await page.request.get(address ?? "")
+    const answer = await page.request.get(address ?? "", { maxRetries: 2 })
     expect(answer.status(), link).toBe(200)
     if (PICTURES) writeFileSync(path.join(PICTURES, `${name}-${language}.pdf`), await answer.body())
     const pages = await textOf(new Uint8Array(await answer.body()))

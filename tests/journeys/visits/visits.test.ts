@@ -107,5 +107,7 @@ test("the session's budget is held against its quota, signed and printed", async
   await lookInBoth(page, "costs")
   expect(await readPaper(page, "打印预算表", "costs-budget")).toMatch(/定额内合计24,000\.00.*总计24,480\.00/)
   expect(await readPaper(page, "打印发放表", "costs-subsidies")).toContain("领款人签名")
-  expect(await rows(`select stage, "lodgingFen" from "CostStatement"`)).toEqual([{ stage: "budget", lodgingFen: 5000 }])
+  expect(await rows(`select stage, "lodgingFen" from "CostStatement" where "eventId" = $1`, [eventId])).toEqual([
+    { stage: "budget", lodgingFen: 5000 },
+  ])
 })
