@@ -38,7 +38,7 @@ const WIDTHS = {
   floor: 3,
   room: 4,
   name: 6,
-  sex: 3,
+  sex: 4.2,
   group: 9,
   arrives: 7,
   leaves: 7,
