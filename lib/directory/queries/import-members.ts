@@ -18,6 +18,7 @@ import { printFontCoverage } from "@/lib/platform/fonts"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import type { ImportChoices, ImportPreview } from "@/lib/sheets/import"
 import { PLACE_FIELDS, valuesOfPlace } from "../rules/member-values"
+import { withRoleColumn } from "../rules/role-column"
 import type { BodyHead } from "../schema/body"
 import { bodyFor, holdsOn } from "./bodies"
 import { readOnlyPersons } from "./person"
@@ -90,7 +91,9 @@ export async function plannedMembers(
   if (!read.ok) return read
   const sheets = choices
     ? chosenSheets(read.value, choices.sheets)
-    : guessSheets(read.value).map((sheet) => (body.kind === "staff" ? { ...sheet, kind: "STAFF" } : sheet))
+    : guessSheets(read.value).map((sheet) =>
+        body.kind === "staff" ? { ...sheet, kind: "STAFF" } : withRoleColumn(sheet, read.value),
+      )
   const situation = await situationOfBody(tx, actor, body.id, namesIn(read.value, sheets), await officeDay(now, tx))
   const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, situation)
   return accept({ sheets, notes: notesOfPeople(read.value, sheets), plan, digest: planDigest(plan) })

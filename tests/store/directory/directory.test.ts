@@ -321,3 +321,12 @@ it("keeps a member whom no event lists until long after they have left, and eras
   expect(await namesSeenBy(actor)).toEqual(["冯八", "郑七"])
   expect(await db().auditEntry.count({ where: { subjectTitle: "褚九" } })).toBe(0)
 })
+
+it("reads a column 职务 of 主任 and 委员 as roles in the body, and keeps people's posts", async () => {
+  const actor = await organiser()
+  await bodyWith(actor, "代表", "姓名,职务,手机\n钱国晓,党委书记,13800010000\n罗天,主任,13800010001")
+  const list = "姓名,职务,手机\n钱国晓,副主任,13800010000\n罗天,委员,13800010001"
+  const { bodyId } = await bodyWith(actor, "常委会", list)
+  const members = await db().bodyMember.findMany({ where: { bodyId }, include: { person: true } })
+  expect(members.map(({ role, person }) => `${role} ${person.post}`).sort()).toEqual(["副主任 党委书记", "委员 主任"])
+})
