@@ -169,7 +169,7 @@ type Together = {
 
 /**
  * Several documents in one PDF, in this order, after the caller's own `first`; each is recorded like a print of its own.
- * Documents that are empty are left out.
+ * Documents that are empty are left out, and so are changed cards that only go to another seat.
  */
 export async function printTogether(
   actor: UserActor,
@@ -198,7 +198,9 @@ export async function printTogether(
     const before = since === undefined ? null : await findPlan(since, ask.meeting)
     const built = before?.ok
       ? changedPages(paper, paperOf(before.value, actor, when), ask)
-      : buildDocument(paper, ask, codes, stale, people)
+      : buildDocument(paper, ask, codes, ask.kind === "name-cards" ? withoutMoved(stale) : stale, people)
+    // Cards that are only carried to other seats need no page, and are recorded at those seats.
+    if (!built && ask.kind === "name-cards" && stale?.print.length) made.push([prepared.value, title(cover)])
     if (!built) continue
     parts.push(built)
     made.push([prepared.value, built.data.head.title])
@@ -217,6 +219,9 @@ export async function printTogether(
   for (const [prepared, of] of made) await recordHandedOut(actor, eventId, prepared, of)
   return accept({ bytes, fileName: `${title(cover)}.pdf`, contentType: CONTENT_TYPES.pdf })
 }
+
+const withoutMoved = (stale: StaleCards | undefined): StaleCards | undefined =>
+  stale && { ...stale, print: stale.print.filter(({ why }) => why.some((reason) => reason !== "seat")) }
 
 /** Only changed cards were wanted, and there are none. */
 const isUpToDate = ({ kind, only }: DocumentAsk, stale: StaleCards | undefined): boolean =>

@@ -14,7 +14,9 @@ export async function brokenSeat(
 ): Promise<BrokenSeat | null> {
   const plans = await tx.seatingPlan.findMany({ where: { eventId: event.id, hallId }, select: { meetingId: true } })
   const hall = plans.length === 0 ? null : await plainHall(hallId, tx)
-  const [seat] = hall ? findSeats(hallGeometry(hall.description).seats, words, 1) : []
+  const found = hall ? findSeats(hallGeometry(hall.description).seats, words, Infinity) : []
+  // Seats of the rostrum are named with it, so 1排2座 alone is in the hall.
+  const seat = found.find(({ area }) => area !== "stage") ?? found[0]
   if (!hall || !seat) return null
   return { id: seat.id, name: `${hall.roomName} ${words}`, meetingIds: new Set(plans.map((plan) => plan.meetingId)) }
 }

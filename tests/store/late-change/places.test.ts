@@ -219,3 +219,18 @@ it("prints the pages that a change has outdated as one PDF, and no others", asyn
   expect(pages.slice(1)).toEqual([expect.stringMatching(/第一次全体会议签到表.*王伟/)])
   expect(codeOf(await printChange(checker, { eventId, changeId }, when))).toBe("no_such_event")
 })
+
+it("prints no second card for those who only move, and counts their cards as up to date", async () => {
+  const { organiser, eventId, checker, opening } = late.session
+  const when = { now: later(8), locale: "zh-CN" as const }
+  const cards = (more: object) =>
+    printDocument(organiser, eventId, documentAsk.parse({ kind: "name-cards", meeting: opening, ...more }), when)
+  accepted(await cards({}))
+  const ask = late.asked({ what: "seat", hallId: await hallOf(), seat: "1排2座" })
+  const { changeId, versionId } = accepted(await late.confirm(ask))
+  accepted(await confirmUrgent(checker, versionId ?? "", later(6)))
+  const { bytes } = accepted(await printChange(organiser, { eventId, changeId }, { ...when, now: later(9) }))
+  const pages = (await textOf(bytes)).map(({ boxes }) => boxes.map(({ text }) => text).join(""))
+  expect(pages.slice(1)).toEqual([expect.stringMatching(/换牌单.*王伟/)])
+  expect(codeOf(await cards({ only: "changed" }))).toBe("nothing_changed")
+})
