@@ -2,7 +2,7 @@ import type { ComponentProps, ReactNode } from "react"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import type { InboxItem } from "@/lib/notices/queries/inbox"
-import { isOpen, mayBeRepresented, type Standing } from "@/lib/presence/rules/answer"
+import { isOpen, type Standing } from "@/lib/presence/rules/answer"
 import { Fold, Line, Send } from "./form-parts"
 import { LeaveForm } from "./leave-form"
 import type { OwnWords } from "./own-words"
@@ -32,7 +32,8 @@ type Props = {
   words: OwnWords
   link: string
   version: number
-  category: string
+  /** Whether they may send somebody else. */
+  represented: boolean
   item: InboxItem
   zone: string
   /** Only for the plan: leave can be asked for a part of it. */
@@ -96,7 +97,7 @@ function Answers(props: Props) {
           </AnswerForm>
         )}
       </Fold>
-      {mayBeRepresented(props.category) ? (
+      {props.represented ? (
         <Fold title={t("receipt.substitute")}>
           <AnswerForm {...props} given="SUBSTITUTE">
             <Line
@@ -120,7 +121,7 @@ function Answers(props: Props) {
         </Fold>
       ) : null}
       <p className="m-0 text-[0.85em] text-ink-2">
-        {t(mayBeRepresented(props.category) ? "receipt.needsApproval" : "receipt.leaveNeedsApproval")}
+        {t(props.represented ? "receipt.needsApproval" : "receipt.leaveNeedsApproval")}
       </p>
     </div>
   )

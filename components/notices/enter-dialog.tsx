@@ -6,7 +6,6 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import { mayBeRepresented } from "@/lib/presence/rules/answer"
 import { ANSWERS, type GivenAnswer } from "@/lib/presence/schema"
 import type { EnterAction, ListedReceipt } from "./types"
 
@@ -42,7 +41,7 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
           value={answer}
           onChange={(event) => setAnswer(event.target.value as GivenAnswer)}
         >
-          {ANSWERS.filter((choice) => choice !== "SUBSTITUTE" || mayBeRepresented(row.category)).map((choice) => (
+          {ANSWERS.filter((choice) => choice !== "SUBSTITUTE" || row.represented).map((choice) => (
             <option key={choice} value={choice}>
               {t(`answers.${choice}`)}
             </option>

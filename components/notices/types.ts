@@ -31,7 +31,7 @@ export type ListedReceipt = Pick<
   | "substitutePhone"
   | "enteredBy"
   | "decisionNote"
-  | "category"
+  | "represented"
 > & {
   reach: ShownReach
   standing: Standing

@@ -55,7 +55,13 @@ export function Answering({ words, link, part, days, receipt, now, chosen, entry
     ) : null
   const standing = came ? <CameBadge words={words} /> : own
   if (receipt)
-    return <ReceiptForms {...{ words, link, version, zone, parts, standing }} category={part.category} item={receipt} />
+    return (
+      <ReceiptForms
+        {...{ words, link, version, zone, parts, standing }}
+        represented={part.represented}
+        item={receipt}
+      />
+    )
   return (
     <div className="no-print border-line-2 border-t px-4 py-[0.8em]">
       {standing ? <div className="mb-2">{standing}</div> : null}

@@ -2,6 +2,7 @@ import { type EventSettings, eventSettings } from "@/lib/events/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, PREPARED } from "@/lib/platform/db"
 import { presenceOfPeople } from "@/lib/presence/queries/presence"
+import { mayBeRepresented } from "@/lib/presence/rules/answer"
 import { ABOUT_ABSENCE } from "@/lib/presence/schema"
 import { diffItineraries } from "../rules/diff"
 import { withPresence } from "../rules/with-presence"
@@ -12,6 +13,8 @@ export type OwnPart = {
   event: { id: string; title: string; shortTitle: string; zone: string; settings: EventSettings; kind?: string }
   name: string
   category: string
+  /** Whether they may send somebody else. */
+  represented: boolean
   groupName: string
   /** The published version the page shows; null before the first. */
   version: { id: string; number: number; publishedAt: Date } | null
@@ -22,6 +25,7 @@ export type OwnPart = {
 type Raw = {
   eventId: string
   kind: string
+  bodyId: string | null
   title: string
   shortTitle: string
   zone: string
@@ -43,7 +47,7 @@ type Raw = {
 export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<string>): Promise<OwnPart | null> {
   const { participationId } = delegate
   const [row] = await db().$queryRaw<Raw[]>`
-    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, p.name, pa.category::text,
+    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text,
       coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes
     FROM "Participation" pa
     JOIN "Person" p ON p.id = pa."personId"
@@ -62,6 +66,7 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
     event: { id, title, shortTitle, zone, settings: eventSettings.parse(row.settings), kind: row.kind },
     name,
     category,
+    represented: mayBeRepresented(category, row),
     groupName,
     version: versionId && number && publishedAt ? { id: versionId, number, publishedAt } : null,
     entries:

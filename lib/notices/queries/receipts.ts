@@ -5,7 +5,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadPresence, withheldReasons } from "@/lib/presence/policy"
 import { presenceOf } from "@/lib/presence/queries/presence"
-import { isOpen, type Standing, standingOf } from "@/lib/presence/rules/answer"
+import { isOpen, mayBeRepresented, type Standing, standingOf } from "@/lib/presence/rules/answer"
 import { awayFrom } from "@/lib/presence/rules/at-meeting"
 import type { AnswerState, DecisionState } from "@/lib/presence/schema"
 import type { Reach } from "../rules/reach"
@@ -23,6 +23,8 @@ export type ReceiptRow = {
   participationId: string
   name: string
   category: string
+  /** Whether they may send somebody else. */
+  represented: boolean
   duty: string
   rank: number | null
   unit: string
@@ -50,7 +52,7 @@ export type ReceiptRow = {
 }
 
 /** `askedMeetingId`: the meeting the notice asks about, if it asks about one. */
-type Raw = Omit<ReceiptRow, "standing"> & { askedMeetingId: string | null }
+type Raw = Omit<ReceiptRow, "standing" | "represented"> & { askedMeetingId: string | null }
 
 /**
  * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
@@ -127,8 +129,10 @@ export async function receiptRows(
       said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
+  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, bodyId: true } })
   return rows.map(({ phone, askedMeetingId: _, ...row }) => ({
     ...row,
+    represented: mayBeRepresented(row.category, event ?? undefined),
     standing: standingIn(row),
     phone: phones ? phone : "",
     substitutePhone: phones ? row.substitutePhone : "",

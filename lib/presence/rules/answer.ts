@@ -1,3 +1,4 @@
+import { isSmallMeeting } from "@/lib/events/schema"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { maskedPhone } from "@/lib/people/rules/masked-phone"
 import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
@@ -26,8 +27,15 @@ export type AnswerRefusal =
 
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 
-/** Whether somebody else may come instead. Deputies attend in person: a mandate cannot be passed on. */
-export const mayBeRepresented = (category: string): boolean => category !== "DEPUTY"
+/** What says whether those who attend an event hold a mandate. */
+type Gathering = { readonly kind: string; readonly bodyId: string | null }
+
+/**
+ * Whether somebody else may come instead. Deputies and members of a body attend in person: a mandate cannot be passed on. At a small
+ * meeting of no body, such as a 座谈会, nobody holds one.
+ */
+export const mayBeRepresented = (category: string, event?: Gathering): boolean =>
+  category !== "DEPUTY" || (event !== undefined && isSmallMeeting(event) && event.bodyId === null)
 
 /**
  * The new state of a receipt after an answer: leave and substitutes need a decision, attending does
@@ -38,11 +46,13 @@ export function decideAnswer(
   now: Receipt | null,
   ask: AnswerFields,
   category: string,
+  event?: Gathering,
 ): Outcome<{ receipt: GivenReceipt; changed: boolean }, AnswerRefusal> {
   if (ask.answer === "LEAVE" && ask.reason === "") return refuse({ code: "leave_needs_reason" })
   if (ask.answer === "SUBSTITUTE" && (ask.substituteName === "" || ask.substitutePost === ""))
     return refuse({ code: "substitute_needs_name" })
-  if (ask.answer === "SUBSTITUTE" && !mayBeRepresented(category)) return refuse({ code: "deputies_attend_in_person" })
+  if (ask.answer === "SUBSTITUTE" && !mayBeRepresented(category, event))
+    return refuse({ code: "deputies_attend_in_person" })
   const before = now ?? NO_ANSWER
   // The form was filled with the masked number.
   const phone =

@@ -20,7 +20,13 @@ export async function lockPresence(tx: Tx, eventId: string, participationId: str
   await tx.$queryRaw`SELECT 1 FROM "Participation" WHERE id = ${participationId} FOR NO KEY UPDATE`
   return tx.participation.findFirst({
     where: { id: participationId, eventId },
-    select: { id: true, eventId: true, category: true, person: { select: { name: true } } },
+    select: {
+      id: true,
+      eventId: true,
+      category: true,
+      person: { select: { name: true } },
+      event: { select: { kind: true, bodyId: true } },
+    },
   })
 }
 export type LockedPerson = NonNullable<Awaited<ReturnType<typeof lockPresence>>>
@@ -43,7 +49,7 @@ export async function sayPresence(
   const { id: participationId, eventId } = person
   const about = columnsOf(ask.about)
   const before = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
-  const decided = decideAnswer(before, ask.fields, person.category)
+  const decided = decideAnswer(before, ask.fields, person.category, person.event)
   if (!decided.ok) return decided
   const { receipt, changed } = decided.value
   if (before && !changed) {

@@ -334,6 +334,29 @@ it("a clerk's late change of a meeting that nobody checks goes out at once, and 
   expect(seated.sort()).toEqual(["余志娟", "姚丽宁", "方振旭", "诸葛明"])
 })
 
+it("who attends a meeting of no body can send somebody, who takes that seat; a member of a body cannot", async () => {
+  const keepers = { create: { userId: clerk.id } }
+  const body = await db().body.create({ data: { name: "法制委", kind: "committee", keepers } })
+  const substituted = async (day: string, names: string, more: object = {}) => {
+    const { meetingId, eventId } = valueIn(await holdMeeting(clerk, form(day, names, more), NOW))
+    valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+    const seated = async () => (await seatsOf(meetingId)).map(({ name }) => name)
+    const before = await seated()
+    const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, rank: 2 } })
+    const happened = { what: "substitute", who, scope: "event", name: "马骏", post: "副局长" }
+    const change = changeAsk.parse({ eventId, happened })
+    const { shown } = (await changeDesk(clerk, eventId, change, null, NOW)).preview
+    const code = codeOf(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+    return { code, before, after: await seated(), state: (await deskOf(clerk, meetingId)).state }
+  }
+  const { code, before, after, state } = await substituted("2027-06-03", "温正平、郑大勇、冯小梅、褚建军、蒋文斌")
+  expect([code, state]).toEqual(["ok", "sent"])
+  expect(after).toEqual(before.map((name) => (name === "郑大勇" ? "马骏" : name)))
+  expect((await substituted("2027-06-04", "卫长青、沈玉芳", { bodyId: body.id })).code).toBe(
+    "deputies_attend_in_person",
+  )
+})
+
 it("the first of a body's list chairs its meeting when nobody has a rank", async () => {
   const keepers = { create: { userId: clerk.id } }
   const { id: bodyId } = await db().body.create({ data: { name: "财经委", kind: "committee", keepers } })

@@ -66,13 +66,20 @@ export function proposeChange(
   const solvable = lines.map((line): Solvable => ({ line, ways: waysOf(line, hall) }))
   // Around tables the order runs through all sides: whoever leaves a gap or closes up a single side breaks it.
   const around = !isRoundHall(input.geometry) && tableRoom(input.geometry, (seat) => !seat.blocked) !== null
-  const proposals = methods.map((method) =>
-    method === "reseat" || (method === "recommended" && around)
+  const proposals = methods.map((method) => {
+    const recommendedAround = method === "recommended" && around
+    if (recommendedAround && onlyHandsOverSeats(change, plan))
+      return { ...byLines(plan, solvable, "leaveGap", concerned, judge), method }
+    return method === "reseat" || recommendedAround
       ? { ...wholeReseat(plan, lines, judge), method }
-      : byLines(plan, solvable, method, concerned, judge),
-  )
+      : byLines(plan, solvable, method, concerned, judge)
+  })
   return { proposals, problems: plan.problems, ranks: plan.ranks }
 }
+
+/** True when substitutes take over seats and nothing else happens, so that nobody has to move. */
+const onlyHandsOverSeats = ({ substitutes, absent, ranks, broken }: SeatChange, { waiting }: SortedOut): boolean =>
+  substitutes.length > 0 && absent.length + ranks.length + broken.length + waiting.length === 0
 
 function byLines(
   plan: SortedOut,

@@ -33,7 +33,7 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
     recipientId,
     name,
     participationId: row.participationId,
-    category: row.category,
+    represented: row.represented,
     groupName,
     duty,
     phone,

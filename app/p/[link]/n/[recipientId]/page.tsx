@@ -55,7 +55,7 @@ export default async function NoticePage({ params }: Props) {
             words={words}
             link={link}
             version={part.version?.number ?? 0}
-            category={part.category}
+            represented={part.represented}
             item={item}
             zone={zone}
           />
