@@ -4,6 +4,7 @@ import { Panel } from "@/components/ui/panel"
 import type { PrintDesk } from "@/lib/documents/queries/desk"
 import { printHistory, printVariant } from "@/lib/documents/rules/printed/history"
 import type { PrintedRecord } from "@/lib/documents/schema/printed"
+import { isSmallMeeting } from "@/lib/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -21,7 +22,7 @@ export async function PrintRecords({ desk }: { desk: PrintDesk }) {
   const when = (print: PrintedRecord) => (
     <>
       <span className="tabular-nums text-ink-2">{momentLabel(print.createdAt, desk.event.zone, locale)}</span>
-      <span className="text-ink-2">{printSource(t, print)}</span>
+      {isSmallMeeting(desk.event) ? null : <span className="text-ink-2">{printSource(t, print)}</span>}
       <span className="text-ink-2">{print.userName}</span>
     </>
   )

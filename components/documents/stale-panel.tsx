@@ -11,11 +11,11 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { PrintLinks } from "./print-links"
 import { printSource } from "./print-source"
 
-type Props = { eventId: string; zone: string; version: string; sheet: PrintSheet }
+type Props = { eventId: string; zone: string; version: string; sheet: PrintSheet; small?: boolean }
 const LISTED = 40
 
 /** Outdated prints: cards to reprint, place or remove, and outdated charts and lists. */
-export async function StalePanel({ eventId, zone, version, sheet }: Props) {
+export async function StalePanel({ eventId, zone, version, sheet, small }: Props) {
   const t = await getTranslations("documents")
   const locale = (await getLocale()) as Locale
   const { cards, cardChoices, sheets, meeting } = sheet
@@ -73,7 +73,7 @@ export async function StalePanel({ eventId, zone, version, sheet }: Props) {
                   {[what, printVariant({ t }, print)].filter(Boolean).join(" ")}
                 </Badge>
                 <span className="min-w-0 flex-1 basis-72 text-[14px]">
-                  {t("reprint.sheet", {
+                  {t(small ? "reprint.smallSheet" : "reprint.sheet", {
                     time: momentLabel(print.createdAt, zone, locale),
                     source: printSource(t, print),
                     people,

@@ -3,10 +3,10 @@ import { Panel } from "@/components/ui/panel"
 import { PrintLinks } from "./print-links"
 import { SheetPicture } from "./sheet-picture"
 
-type Props = { eventId: string; version: string; address: string }
+type Props = { eventId: string; version: string; address: string; small: boolean }
 
 /** Documents of the whole event: the schedule, and slips with the QR code of the personal link (below `address`). */
-export async function WholeEvent({ eventId, version, address }: Props) {
+export async function WholeEvent({ eventId, version, address, small }: Props) {
   const t = await getTranslations("documents")
   const link = (kind: string, what: string, format: string, more: Record<string, string> = {}) => ({
     what,
@@ -20,7 +20,7 @@ export async function WholeEvent({ eventId, version, address }: Props) {
   const slips = t("desk.slips")
   const local = ["localhost", "127.0.0.1", "[::1]"].includes(new URL(address).hostname)
   return (
-    <Panel title={t("desk.whole")} padded>
+    <Panel title={t(small ? "desk.others" : "desk.whole")} padded>
       <div className="flex flex-wrap gap-x-8 gap-y-2">
         <div className="flex items-center gap-3">
           <SheetPicture address={pictureOf("schedule")} what={schedule} />

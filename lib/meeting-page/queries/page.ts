@@ -78,7 +78,10 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
       owner: listedAs(snapshot.plan.participants, ownerId ?? "")?.name ?? "",
       finding: gravest && {
         text: words.finding({ ...gravest, about: undefined }),
-        href: `/events/${event.id}/${gravest.mendPath}`,
+        href:
+          isSmallMeeting(event) && gravest.code === "without_contact"
+            ? `/meetings/${meetingId}/edit`
+            : `/events/${event.id}/${gravest.mendPath}`,
         others: others.length,
       },
     }))

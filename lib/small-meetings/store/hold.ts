@@ -33,8 +33,11 @@ const KIND_OF_BODY: Partial<Record<BodyHead["kind"], string>> = {
   committee: "COMMITTEE",
 }
 
-/** Nobody names a backup for the tasks of a small meeting, and only the standing committee has to be called a week ahead. */
-const QUIET = { task_without_backup: "hidden" }
+/**
+ * Nobody names a backup for the tasks of a small meeting, whoever was taken off it stays on its list to be told, and only the standing
+ * committee has to be called a week ahead.
+ */
+const QUIET = { task_without_backup: "hidden", in_no_meeting: "hidden" }
 const QUIET_AT_SHORT_NOTICE = { ...QUIET, notice_late: "hidden" }
 
 /** The meeting that the actor has just made of the same form. One user's forms take turns, so that a double click finds it. */

@@ -11,6 +11,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { type PrintDesk, printDesk } from "@/lib/documents/queries/desk"
 import { documentAsk } from "@/lib/documents/schema"
+import { isSmallMeeting } from "@/lib/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -36,19 +37,22 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const t = await getTranslations("documents")
   const { sheet } = desk
   const { zone } = desk.event
+  const small = isSmallMeeting(desk.event)
   const whole = desk.version === null ? "draft" : String(desk.version)
   const version = sheet?.release ? `release:${sheet.release.number}` : whole
   return (
     <>
-      <PageHead title={t("desk.title")} lead={t("desk.lead")} />
+      <PageHead title={t("desk.title")} lead={t(small ? "desk.smallLead" : "desk.lead")} />
       <div className="grid gap-4">
-        <PrintChoice
-          meeting={sheet?.meeting.id ?? ""}
-          meetings={await meetingChoices(desk)}
-          version={version}
-          versions={await versionChoices(desk)}
-        />
-        {version === "draft" ? <Callout tone="amber">{t("desk.draftNotice")}</Callout> : null}
+        {small ? null : (
+          <PrintChoice
+            meeting={sheet?.meeting.id ?? ""}
+            meetings={await meetingChoices(desk)}
+            version={version}
+            versions={await versionChoices(desk)}
+          />
+        )}
+        {version === "draft" && !small ? <Callout tone="amber">{t("desk.draftNotice")}</Callout> : null}
         {sheet?.release && !sheet.release.approved ? (
           <Callout tone="amber">{t("desk.unapprovedNotice")}</Callout>
         ) : null}
@@ -63,7 +67,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
         <StaleEvent eventId={eventId} stale={desk.stale} whole={desk.staleWhole} />
         {sheet ? (
           <>
-            <StalePanel eventId={eventId} zone={zone} version={version} sheet={sheet} />
+            <StalePanel eventId={eventId} zone={zone} version={version} sheet={sheet} small={small} />
             <Panel
               title={sheet.meeting.title}
               aside={sheet.seated > 0 ? t("desk.seated", { seated: sheet.seated }) : t("desk.notSeated")}
@@ -86,7 +90,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             <EmptyState title={t("desk.nothing")}>{t("desk.nothingHint")}</EmptyState>
           </Panel>
         )}
-        <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} />
+        <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} small={small} />
         <PrintRecords desk={desk} />
       </div>
     </>

@@ -4,6 +4,7 @@ import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { eventFor } from "@/lib/events/queries/access"
+import { isSmallMeeting } from "@/lib/events/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { changesOf } from "@/lib/late-change/queries/desk"
 import { progressOf } from "@/lib/late-change/queries/progress"
@@ -68,7 +69,9 @@ export default async function ChangeRecordPage({ params }: Props) {
             {t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })}
           </Callout>
         ) : null}
-        {lines.length > 0 ? <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} /> : null}
+        {lines.length > 0 ? (
+          <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} small={isSmallMeeting(found.event)} />
+        ) : null}
         {undoneAt ? (
           <>
             <RecordAreas record={wayBack(record)} zone={zone} />

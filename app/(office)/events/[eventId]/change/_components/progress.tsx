@@ -23,10 +23,11 @@ const PAGES: Partial<Record<ProgressLine["step"], "publish" | "notices">> = {
   told: "notices",
 }
 
-type Props = { eventId: string; changeId: string; lines: readonly ProgressLine[] }
+/** `small`: of a small meeting, whose users meet no draft and no version. */
+type Props = { eventId: string; changeId: string; lines: readonly ProgressLine[]; small: boolean }
 
 /** 办理情况: what is done and who has to do the rest. Follows by itself until the last line is done. */
-export function ChangeProgress({ eventId, changeId, lines }: Props) {
+export function ChangeProgress({ eventId, changeId, lines, small }: Props) {
   const t = useTranslations("lateChange")
   const router = useRouter()
   const done = lines.filter((line) => line.done).length
@@ -54,7 +55,7 @@ export function ChangeProgress({ eventId, changeId, lines }: Props) {
               </Badge>
               <span className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-3">
                 <span>
-                  <LineWords line={line} />
+                  <LineWords line={line} small={small} />
                 </span>
                 {line.by ? <span className="text-[14px] text-ink-2">{line.by}</span> : null}
                 {page ? (
@@ -74,11 +75,13 @@ export function ChangeProgress({ eventId, changeId, lines }: Props) {
   )
 }
 
-function LineWords({ line }: { line: ProgressLine }) {
+function LineWords({ line, small }: { line: ProgressLine; small: boolean }) {
   const t = useTranslations("lateChange")
   const locale = useLocale()
   const list = useList()
   const several = useSeveral()
+  if (small && (line.step === "written" || line.step === "published" || line.step === "papers"))
+    return t(`progress.small.${line.step}`)
   switch (line.step) {
     case "toCheck":
       return line.checkers.length === 0 ? t("noChecker") : t("progress.toCheck", { names: list(line.checkers) })

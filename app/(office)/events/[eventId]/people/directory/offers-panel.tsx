@@ -6,8 +6,10 @@ import type { NamedOffer } from "@/lib/directory/queries/offers"
 import type { MemberPlace } from "@/lib/directory/schema/body"
 import { settleOffersAction } from "./actions"
 
+type Props = { eventId: string; offers: readonly NamedOffer[]; small: boolean }
+
 /** The changes of membership that the event has not settled, each with a tick. */
-export function OffersPanel({ eventId, offers }: { eventId: string; offers: readonly NamedOffer[] }) {
+export function OffersPanel({ eventId, offers, small }: Props) {
   const t = useTranslations("directory.offers")
   const people = useTranslations("people")
   const placeText = ({ category, delegation, role, rank }: MemberPlace): string =>
@@ -19,7 +21,7 @@ export function OffersPanel({ eventId, offers }: { eventId: string; offers: read
     return before ? t("change", { person, body, place, before: placeText(before) }) : t("join", { person, body, place })
   }
   return (
-    <Panel padded title={t("title", { count: offers.length })} aside={t("lead")}>
+    <Panel padded title={t("title", { count: offers.length })} aside={t(small ? "smallLead" : "lead")}>
       <ActionForm
         submit={t("settle")}
         done={t("done")}

@@ -13,6 +13,7 @@ import { offersFor } from "@/lib/directory/queries/offers"
 import { bodyTitle } from "@/lib/directory/rules/words"
 import { mayEditArea, mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
+import { isSmallMeeting } from "@/lib/events/schema"
 import { CATEGORIES } from "@/lib/people/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -41,6 +42,8 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
   const bodies = kept.map((body) => ({ id: body.id, name: bodyTitle(body) }))
   const ownChoices = own && !kept.some(({ id }) => id === own.id) ? [own, ...bodies] : bodies
   const { settings } = access.event
+  // The people and the body of a small meeting are chosen in its own form.
+  const small = isSmallMeeting(access.event)
   const fromList = mayRun ? (
     <FormDialog
       label={t("event.toBody")}
@@ -68,16 +71,18 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
       <PageHead
         title={t("event.title")}
         actions={
-          <>
-            {fromList}
-            <LinkButton href={`/events/${eventId}/people`}>{people("form.back")}</LinkButton>
-          </>
+          small ? null : (
+            <>
+              {fromList}
+              <LinkButton href={`/events/${eventId}/people`}>{people("form.back")}</LinkButton>
+            </>
+          )
         }
       />
       <div className="flex max-w-4xl flex-col gap-4">
-        {offers.length > 0 ? <OffersPanel eventId={eventId} offers={offers} /> : null}
-        <TakeForms eventId={eventId} bodies={bodies} mayOwn={mayRun && !own} />
-        {mayRun && ownChoices.length > 0 ? (
+        {offers.length > 0 ? <OffersPanel eventId={eventId} offers={offers} small={small} /> : null}
+        {small ? null : <TakeForms eventId={eventId} bodies={bodies} mayOwn={mayRun && !own} />}
+        {mayRun && !small && ownChoices.length > 0 ? (
           <Panel padded title={t("event.body")} aside={t("event.bodyLead")}>
             <ActionForm key={own?.id} submit={t("save")} done={t("saved")} action={eventBodyAction} fixed={{ eventId }}>
               <SelectField

@@ -8,6 +8,7 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { isSmallMeeting } from "@/lib/events/schema"
 import { publishedNumbers, publishedSeats } from "@/lib/itineraries/queries/published-seats"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -65,7 +66,7 @@ export default async function MeetingSeatingPage({ params, searchParams }: Props
   const choices = fromAddress(asked.arrange, seatingSettings, 2000)
   const changed = page.mayEdit ? fromAddress(asked.change, lateChange, 60_000) : null
   const preview = plan && page.mayEdit && choices ? await previewFigures(actor, eventId, meetingId, choices) : null
-  const versions = plan ? await versionsOf(actor, page) : []
+  const versions = plan && !isSmallMeeting(event) ? await versionsOf(actor, page) : []
   const against = plan ? await comparedWith(actor, page, versions, asked.compare) : null
   const time =
     meeting.from !== null && meeting.to !== null
