@@ -152,14 +152,17 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /api/events/[eventId]/documents/[kind]",
       "GET /api/events/[eventId]/documents/change/[changeId]",
       "GET /api/events/[eventId]/documents/event-file",
+      "GET /api/events/[eventId]/documents/handbook",
       "GET /api/events/[eventId]/documents/readiness",
       "GET /api/events/[eventId]/documents/receipt",
       "GET /api/events/[eventId]/documents/tasks",
+      "GET /cars/export",
       "GET /events/[eventId]/notices/phone-list",
       "GET /events/[eventId]/people/[participationId]/copy",
       "GET /events/[eventId]/people/export",
       "GET /events/[eventId]/schedule/export/[format]",
       "GET /rooms/week-list/file",
+      "GET /veterans/paper",
     ])
   })
 })
