@@ -68,6 +68,14 @@ export function asServed(
   return { request: served, shift }
 }
 
+/** Whether the shift leaves the riders less than two thirds of their stay, so that the journey would miss its purpose. */
+export function cutsStay(id: string, shift: Record<LegName, number>, trips: readonly PromisedTrip[]): boolean {
+  const rides = ridesOf(trips)
+  const out = rides.get(rideKey(id, "out"))
+  const back = rides.get(rideKey(id, "back"))
+  return out !== undefined && back !== undefined && back.pickUp - out.dropOff < 2 * (shift.out - shift.back)
+}
+
 /** The request with up to twice its longest rides. */
 export const withLongerRides = (request: RideRequest): RideRequest =>
   withLegs(request, (leg) => (leg.maxRide === undefined ? leg : { ...leg, maxRide: 2 * leg.maxRide }))

@@ -1,5 +1,5 @@
 import type { DayTrips, DispatchProblem, RideRequest, Trip, Vehicle, WayOut } from "../schema"
-import { asServed, directionsOf, loosened, withLongerRides } from "./concessions"
+import { asServed, cutsStay, directionsOf, loosened, withLongerRides } from "./concessions"
 import type { Job } from "./model/jobs"
 import { type Model, mayShare, modelOf } from "./model/model"
 import { type Roads, roadsOf } from "./model/roads"
@@ -127,6 +127,7 @@ function wayOutBy(day: Day, { kind, own, other, hired }: Concession): WayOut | n
     ...(agreed.length > 0 ? { alsoWith: [...(request.alsoWith ?? []), ...agreed.map(({ id }) => id)] } : {}),
   }
   const served = asServed(terms, after.trips)
+  if (cutsStay(terms.id, served.shift, after.trips)) return null
   const isShift = kind === "shift" || kind === "share"
   return {
     ...after,

@@ -58,6 +58,22 @@ describe("ways out", () => {
     expect(ways.find(({ kind }) => "kind" in way && kind === way.kind)).toMatchObject(way)
   })
 
+  test.each([
+    ["10:30", true],
+    ["11:00", false],
+    ["12:00", false],
+  ])("a later start cuts a stay by at most a third: with the car back at %s it is offered: %s", (back, offered) => {
+    const returns = { pickUp: { place: "city", from: at(back) - 60, to: at(back) - 60 } }
+    const taken = ride("a", leg("office", "city", "6:00"), {
+      ...first,
+      back: { ...leg("city", "office", "6:00"), ...returns },
+      carWaits: true,
+    })
+    const [{ ways }] = propose(dayOf([taken, outing("b", "east", "9:30", "13:10")])).waysOut
+    expect(ways.some(({ kind }) => kind === "shift")).toBe(offered)
+    expect(ways.filter(({ other, shift }) => other === "a" && shift.out - shift.back > 80)).toEqual([])
+  })
+
   test("a request that fits gets that way alone, and has no reason", () => {
     expect(waysOut(dayOf([toCity]), "a")).toMatchObject([{ kind: "as_asked", requests: [], price: 14_400 }])
     expect(whyUnserved(dayOf([toCity]), "a")).toBeNull()
