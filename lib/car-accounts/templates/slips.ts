@@ -85,6 +85,8 @@ export function slipsPaper(trips: readonly TripSheet[], wording: Wording): Repor
   const { t, officeName } = wording
   const blocks = trips.flatMap((trip, at): ReportBlock[] => [
     { kind: at === 0 ? "heading" : "page", text: t("slip.numbered", { ticket: trip.ticket }) },
+    // The paper's own head, with the name of the office, stands on the first page only.
+    ...(at === 0 ? [] : [{ kind: "text", text: officeName } as const]),
     ...slipOf(trip, wording),
   ])
   const isVoid = trips.every(({ state }) => state === "CANCELLED")

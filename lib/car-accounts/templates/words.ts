@@ -48,8 +48,15 @@ export function entryText(
   locale: Locale,
 ): string {
   const metres = trip && stands ? metresDriven(trip) : null
+  const own = trip?.rides.find(({ requestId }) => requestId === entry.requestId)
   const what = trip
-    ? [trip.vehicle.name, routeOf(trip), purposeOf(trip), metres === null ? "" : t("km", { km: metres / 1000 })]
+    ? [
+        trip.vehicle.name,
+        routeOf(trip),
+        own?.purpose ?? purposeOf(trip),
+        metres === null ? "" : t("km", { km: metres / 1000 }),
+        stands && trip.rides.length > 1 ? t("statement.shared") : "",
+      ]
     : [t(`entryKinds.${entry.kind}`)]
   const text = phrases([...what, entry.note], locale)
   return entry.reversesId ? t("statement.reversal", { text }) : text
