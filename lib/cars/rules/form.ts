@@ -47,12 +47,19 @@ export function formOfRequest(request: CarRequest, zone: Zone): GivenRequest {
 }
 
 export function formOfLine(
-  { out, back, arrive, riderIds, doubts: _, ...line }: ReadLine,
+  { out, back, arrive, riderIds, doubts, ...line }: ReadLine,
   people: readonly Rider[],
 ): GivenRequest {
   return {
     ...line,
     origin: "line",
+    toName:
+      line.toId === ""
+        ? (doubts
+            .filter(({ code }) => code === "unknownPlace")
+            .pop()
+            ?.words.slice(0, 60) ?? "")
+        : "",
     riders: riderIds.flatMap((id) => people.filter(({ personId }) => personId === id)),
     day: out?.day ?? "",
     time: out ? clockText(out.minute) : "",

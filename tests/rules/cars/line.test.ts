@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { formOfLine } from "@/lib/cars/rules/form"
 import { type LineContext, readLine } from "@/lib/cars/rules/line"
 import { clockText } from "@/lib/kernel/day-minutes"
 
@@ -63,4 +64,8 @@ test.each([
   ["去市人大", "机关>市人大 ?noRider ?noTime"],
 ])("in %s nothing is guessed", (line, expected) => {
   expect(summary(line)).toBe(expected)
+})
+
+test("the form opens with the name of a place that is not known", () => {
+  expect(formOfLine(readLine("明天9点 高远 去省政府", CONTEXT), [])).toMatchObject({ toId: "", toName: "省政府" })
 })

@@ -90,7 +90,7 @@ function Undo({ desk }: { desk: Desk }) {
   const { lastChange } = desk.board
   const { run, busy } = useAction(undoDispatchAction, {
     done: t("board.undone"),
-    onDone: ({ toCall }) => desk.setToCall(toCall),
+    onDone: ({ toCall }) => desk.addToCall(toCall),
   })
   if (!lastChange) return null
   return (
@@ -124,9 +124,9 @@ function Side({ desk }: { desk: Desk }) {
       {toCall.length > 0 ? (
         <Callout
           tone="amber"
-          title={t("toCall", { names: list([...new Set(toCall)]) })}
+          title={t("toCall", { names: list(toCall) })}
           action={
-            <Button size="sm" onClick={() => desk.setToCall([])}>
+            <Button size="sm" onClick={desk.called}>
               {t("board.called")}
             </Button>
           }

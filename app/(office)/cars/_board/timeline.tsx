@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { type CSSProperties, type ReactNode, useEffect, useRef } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { attachDrag } from "@/components/ui/pointer/attach-drag"
-import { keyOf, type Ride, unservedOn } from "@/lib/cars/rules/rides"
+import { keyOf, type Ride, tripOf, unservedOn } from "@/lib/cars/rules/rides"
 import { OUTAGE } from "@/lib/cars/schema/trip"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
@@ -156,6 +156,7 @@ function UnservedRow({ desk, unserved, place, count }: UnservedProps) {
       {laned.map(({ item: { ride, ...drawn }, lane }) => {
         const key = { requestId: ride.requestId, leg: ride.leg }
         const name = `${words.who(ride.requestId)} ${words.way(ride)}`
+        const isProposed = tripOf(desk.pending?.draft.put ?? [], key)
         return (
           <button
             key={keyOf(ride)}
@@ -165,7 +166,11 @@ function UnservedRow({ desk, unserved, place, count }: UnservedProps) {
             data-request={ride.requestId}
             data-leg={ride.leg}
             data-movable={board.mayDispatch ? "" : undefined}
-            className={classNames(BLOCK, LOOKS.unserved, isSame(desk.subject, key) && "ring-2 ring-ink")}
+            className={classNames(
+              BLOCK,
+              isProposed ? LOOKS.CANCELLED : LOOKS.unserved,
+              isSame(desk.subject, key) && "ring-2 ring-ink",
+            )}
             style={place(drawn, 8 + lane * 32, 28)}
             onClick={() => desk.choose(key)}
           >

@@ -36,6 +36,7 @@ export function useDesk(board: Board, prices: readonly Price[]) {
   const [hand, setHand] = useState<Hand | null>(null)
   const [search, setSearch] = useState<Search | null>(null)
   const [toCall, setToCall] = useState<readonly string[]>([])
+  const addToCall = (names: readonly string[]): void => setToCall((earlier) => [...new Set([...earlier, ...names])])
   const tariffs = useMemo(() => tariffsOf(plan, prices, day), [plan, prices, day])
   const stands =
     chosen &&
@@ -73,7 +74,7 @@ export function useDesk(board: Board, prices: readonly Price[]) {
     onDone: (value) => {
       drop()
       setChosen(null)
-      setToCall(value.toCall)
+      addToCall(value.toCall)
       done(t("board.done"), [])
     },
   })
@@ -84,8 +85,10 @@ export function useDesk(board: Board, prices: readonly Price[]) {
     subject,
     hand: subject ? hand : null,
     pending,
+    /** Those whom no message reaches. They stay here, from one change to the next, until they have been called. */
     toCall,
-    setToCall,
+    addToCall,
+    called: (): void => setToCall([]),
     drop,
     isBusy: saving.busy,
     /** From 0 to 1 while the search runs. */

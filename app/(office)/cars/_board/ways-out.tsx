@@ -10,8 +10,8 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useList } from "@/components/ui/use-list"
 import { peopleTold, rideChanges } from "@/lib/cars/rules/effects"
 import { judgeDraft } from "@/lib/cars/rules/judge"
-import { CAR_TO_HIRE, draftOf, poseProblem } from "@/lib/cars/rules/problem"
-import { type Ride, rideOf } from "@/lib/cars/rules/rides"
+import { CAR_TO_HIRE, draftOf, poseProblem, ridesToDispatch } from "@/lib/cars/rules/problem"
+import { type Ride, requestIn, rideOf, sharingClass } from "@/lib/cars/rules/rides"
 import { placeName } from "@/lib/cars/rules/roads"
 import type { Draft } from "@/lib/cars/schema/trip"
 import { whyUnserved } from "@/lib/dispatch/rules/judge"
@@ -30,14 +30,20 @@ import { useBoardWords } from "./use-words"
 const NUMBERS = ["①", "②", "③"]
 type Offer = { readonly way: WayOut; readonly draft: Draft }
 
-function Why({ desk, reason }: { desk: Desk; reason: UnservedReason }) {
+function Why({ desk, ride, reason }: { desk: Desk; ride: Ride; reason: UnservedReason }) {
   const t = useTranslations("dispatch")
+  const cars = useTranslations("cars")
+  const list = useList()
   const locale = useLocale()
   const { plan } = desk.board
   const words = useBoardWords(desk.board)
   const names = { place: (id: string) => placeName(plan, id), request: words.who }
+  // The search also keeps apart those who may share but leave at different times.
+  const mayShare = (id: string): boolean => sharingClass(requestIn(plan, id)) === sharingClass(ride.request)
   const text = (why: Parameters<typeof whySentence>[0]): string =>
-    sentenceText(t, whySentence(why, names), { locale, zone: plan.zone })
+    why.code === "may_not_share" && why.requests.every(mayShare)
+      ? cars("ways.outOfStep", { others: list([...new Set(why.requests.map(words.who))]) })
+      : sentenceText(t, whySentence(why, names), { locale, zone: plan.zone })
   return (
     <div>
       <p className="m-0">{text(reason)}</p>
@@ -90,6 +96,9 @@ function OfferWords({
     }
     return t(shift === 0 ? "ways.onTime" : shift < 0 ? "ways.earlier" : "ways.later", values)
   })
+  const alone =
+    way.sharesWith.length > 0 ? [ride.requestId, ...way.sharesWith].filter((id) => requestIn(plan, id).alone) : []
+  const consent = alone.length > 0 ? t("ways.consent", { who: list(alone.map(words.who)) }) : ""
   const extra = way.extraMetres > 0 ? t("ways.extra", { kilometres: Math.round(way.extraMetres / 100) / 10 }) : ""
   return (
     <>
@@ -99,7 +108,7 @@ function OfferWords({
         </span>
         <span>{charge === null ? t("ways.noPrice") : t("ways.price", { yuan: yuanText(charge, locale) })}</span>
       </span>
-      {clauses([...changes, extra, t("ways.tells", { count: peopleTold(plan, draft).length })], locale)}
+      {clauses([...changes, consent, extra, t("ways.tells", { count: peopleTold(plan, draft).length })], locale)}
     </>
   )
 }
@@ -160,23 +169,25 @@ function TakeOffer({
 /** Why a ride has no car, and the cheapest ways to give it one, each with its price. */
 export function WaysOut({ desk, ride }: { desk: Desk; ride: Ride }) {
   const t = useTranslations("cars")
-  const { plan, span } = desk.board
+  const { plan, span, day } = desk.board
   const { tariffs } = desk
   const { requestId, leg } = ride
   const [chosen, setChosen] = useState(0)
   const { reason, offers } = useMemo(() => {
-    const posed = poseProblem(plan, span, [{ requestId, leg }], { tariffs })
+    // A way out serves the way there and the way back together, and has the price of both.
+    const open = ridesToDispatch(plan, day).filter((other) => other.requestId === requestId)
+    const posed = poseProblem(plan, span, [{ requestId, leg }, ...open], { tariffs })
     const offerOf = (way: WayOut): Offer => ({
       way,
       draft: { ...draftOf(posed, way.trips), sharingAgreed: way.kind === "share" },
     })
     return { reason: whyUnserved(posed.problem, requestId), offers: waysOut(posed.problem, requestId).map(offerOf) }
-  }, [plan, span, requestId, leg, tariffs])
+  }, [plan, span, day, requestId, leg, tariffs])
   const at = chosen < offers.length ? chosen : 0
   const offer = offers[at]
   return (
     <>
-      {reason ? <Why desk={desk} reason={reason} /> : null}
+      {reason ? <Why desk={desk} ride={ride} reason={reason} /> : null}
       {offers.map((other, index) => (
         <button
           key={NUMBERS[index]}
