@@ -1,6 +1,5 @@
 import type { Locator, Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
-import { grantToProgram } from "@/lib/platform/postgres/grants"
 import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
 import { makeDatabase } from "@/tests/support/clone"
@@ -10,12 +9,11 @@ import { lookAt, lookInBoth, pressButton, readPaper, seeText } from "../steps/lo
 import { signedIn } from "../steps/sign-in"
 
 useBrowser(undefined, async () => {
-  const demo = await makeDatabase(null)
+  const demo = await makeDatabase()
   const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
-  const run = runScript("tests/support/scripts/load-demo.ts", [], settings)
+  const run = runScript("tests/support/scripts/add-logistics.ts", [], settings)
   await said(run, /loaded/)
   await run.ended
-  await grantToProgram(demo.url, demo.programUrl)
   return demo
 })
 

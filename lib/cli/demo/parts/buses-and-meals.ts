@@ -24,7 +24,7 @@ const MEALS = [
   { name: "晚餐", from: "18:00", to: "19:00", price: "50", audience: "everybody" },
 ]
 
-async function buses({ organiser, now, session: { eventId } }: DemoOffice): Promise<void> {
+export async function buses({ organiser, now, session: { eventId } }: DemoOffice): Promise<void> {
   const leaders = (await listedIn(eventId, "STAFF")).slice(-DRIVERS.length)
   for (const [at, driverName] of DRIVERS.entries()) {
     const bus = {
