@@ -1,9 +1,12 @@
 import type { Translator } from "next-intl"
+import { partyNames } from "@/lib/buses/rules/words"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, spanLabel, timeOf } from "@/lib/kernel/zoned"
-import type { Sitting, Wave } from "../schema"
+import type { Participant } from "@/lib/people/schema"
+import type { CountedSitting, Sitting, Wave } from "../schema"
+import { wavesOf } from "./waves"
 
 export type MealWording = { readonly t: Translator<"meals">; readonly zone: string; readonly locale: Locale }
 
@@ -41,4 +44,16 @@ export function waveRows(waves: readonly Wave[], names: ReadonlyMap<string, stri
       heads,
     ])
   return rows.length > 1 ? rows : []
+}
+
+/** The waves for the kitchen, which add up to all who eat in the hall: drivers and companions are in no delegation. */
+export function kitchenWaveRows(
+  sitting: CountedSitting,
+  participants: readonly Participant[],
+  people: Translator<"people">,
+  wording: MealWording,
+): [string, string, number][] {
+  const rows = waveRows(wavesOf(sitting, participants), partyNames(participants, people), wording)
+  const unlisted = sitting.diners.unlisted - sitting.diners.unlistedPacked
+  return rows.length > 0 && unlisted > 0 ? [...rows, [wording.t("anyWave"), wording.t("withoutWave"), unlisted]] : rows
 }

@@ -1,5 +1,4 @@
 import type { z } from "zod"
-import { partyNames } from "@/lib/buses/rules/words"
 import { reportTable } from "@/lib/documents/rules/report"
 import type { ReportBlock } from "@/lib/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/documents/store/print"
@@ -11,8 +10,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { type MealDesk, mealsFor } from "../queries/meals"
 import { diningTablesOf } from "../queries/tables"
 import { countsOf, differenceOf, orderState, portionOf } from "../rules/orders"
-import { wavesOf } from "../rules/waves"
-import { type MealWording, sittingHours, sittingTitle, waveRows } from "../rules/words"
+import { kitchenWaveRows, type MealWording, sittingHours, sittingTitle } from "../rules/words"
 import { type CountedSitting, type MealCounts, PORTIONS } from "../schema"
 import type { mealPaperAsk } from "../schema/asks"
 
@@ -75,7 +73,7 @@ async function kitchenSheet(sitting: CountedSitting, desk: MealDesk, wording: Me
         [t("people"), 30],
         [t("heads"), 5],
       ],
-      waveRows(wavesOf(sitting, participants), partyNames(participants, wordsFor(locale, "people")), wording),
+      kitchenWaveRows(sitting, participants, wordsFor(locale, "people"), wording),
     ),
     reportTable(
       t("tables"),

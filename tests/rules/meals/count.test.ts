@@ -4,7 +4,9 @@ import { countSittings, type MealContext } from "@/lib/meals/rules/count"
 import { orderWithout } from "@/lib/meals/rules/erased"
 import { countsOf, differenceOf, differing, servingsOf, withServings } from "@/lib/meals/rules/orders"
 import { storedWaves, wavesOf } from "@/lib/meals/rules/waves"
+import { kitchenWaveRows } from "@/lib/meals/rules/words"
 import type { Sitting } from "@/lib/meals/schema"
+import { wordsFor } from "@/lib/platform/messages"
 import type { Presence } from "@/lib/presence/rules/at-meeting"
 import { leaveSpan } from "@/lib/presence/rules/scope"
 import { person } from "@/tests/support/plain"
@@ -102,6 +104,15 @@ test("waves hold whole delegations, and a late name changes nobody's wave", () =
   ])
   const later = wavesOf(counted(mealContext(after), { waveSize: 6, waves: storedWaves(waves) }), after.participants)
   expect(later.map(({ heads }) => heads)).toEqual([7, 3, 7])
+})
+
+test("the kitchen's waves add up to all who eat in the hall, drivers included", () => {
+  const context = contextOf([4, 3])
+  const lunch = counted(mealContext(context), { waveSize: 4, extra: 2, extraPacked: 1 })
+  const wording = { t: wordsFor("zh-CN", "meals"), zone: EVENT.zone, locale: "zh-CN" } as const
+  const rows = kitchenWaveRows(lunch, context.participants, wordsFor("zh-CN", "people"), wording)
+  expect(rows.map(([, , heads]) => heads)).toEqual([4, 3, 2])
+  expect(lunch.planned).toMatchObject({ total: 10, packed: 1 })
 })
 
 test("an order that is amended for everybody who differs has the counts of today", () => {

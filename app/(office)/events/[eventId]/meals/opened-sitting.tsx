@@ -6,14 +6,12 @@ import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
-import { partyNames } from "@/lib/buses/rules/words"
 import { listed } from "@/lib/kernel/listed"
 import { yuanText } from "@/lib/kernel/money"
 import type { MealDesk } from "@/lib/meals/queries/meals"
 import { diningTablesOf } from "@/lib/meals/queries/tables"
 import { countsOf, differenceOf, differing, orderState, seenCounts } from "@/lib/meals/rules/orders"
-import { wavesOf } from "@/lib/meals/rules/waves"
-import { audienceText, sittingHours, sittingTitle, waveRows } from "@/lib/meals/rules/words"
+import { audienceText, kitchenWaveRows, sittingHours, sittingTitle } from "@/lib/meals/rules/words"
 import { type CountedSitting, MEAL_CHOICES } from "@/lib/meals/schema"
 import { orderMealAction, removeSittingAction, servedAction } from "./actions"
 import { SittingForm } from "./sitting-forms"
@@ -81,7 +79,7 @@ export async function OpenedSitting({ desk, sitting }: Props) {
   const { planned, ordered, diners, meetingId } = sitting
   const wording = { t, zone: event.zone, locale }
   const names = (ids: readonly string[]): string => listed(ids.map(nameOf).filter(Boolean), locale)
-  const waves = waveRows(wavesOf(sitting, context.participants), partyNames(context.participants, people), wording)
+  const waves = kitchenWaveRows(sitting, context.participants, people, wording)
   const tables = await diningTablesOf(sitting, context)
   const difference = differenceOf(sitting)
   const tablePlan = sitting.style === "tables" && meetingId && (
