@@ -90,7 +90,9 @@ const mealsTable = ({ event, visit, t, locale, costs }: Paper): ReportTable =>
       stopTime(stop, event.zone, locale),
       [stop.title, stop.place].filter(Boolean).join("\n"),
       headsAt(visit, stop),
-      namesOf(stop.attendees, locale),
+      [namesOf(stop.attendees, locale), stop.meal.extra > 0 && t("meals.withStaff", { count: stop.meal.extra })]
+        .filter(Boolean)
+        .join("\n"),
       costs.money(stop.meal.priceFen),
       t(visit.kind === "inspection" ? "meals.ofOffice" : stop.meal.working ? "meals.working" : "meals.charged"),
     ]),
@@ -141,7 +143,7 @@ function costBlocks({ visit, settlement, t, locale, costs }: Paper): ReportBlock
   const ofGuests: Fact[] = [
     [t("costs.guests"), yuan(fenIn(lines, ["guests"]))],
     [t("costs.collected"), yuan(fenIn(lines, ["collected"]))],
-    [t("costs.owed"), yuan(visit.owedFen)],
+    [t(visit.owedFen < 0 ? "costs.overpaid" : "costs.owed"), yuan(Math.abs(visit.owedFen))],
   ]
   return [
     ...unlessEmpty([linesTable(lines, COST_PARTS, costs)]),

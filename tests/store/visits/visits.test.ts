@@ -141,6 +141,8 @@ test("a reception needs its letter and its approval, and once settled changes on
       ),
     )
   expect(await paper("list")).toMatch(/顾明远.*倪建业.*644\.00/s)
+  must("overpayment", await correctCosts(clerk, { ...payment, after: 3 }, AFTER))
+  expect(await paper("list")).toMatch(/应退还来宾\s*300\.00/)
   expect(await paper("letter")).toBe("scan")
   must("erasure", await erasePerson(admin, { eventId, participationId: (await read(eventId)).visit.visitors[0].id }))
   expect(await paper("list")).not.toContain("顾明远")

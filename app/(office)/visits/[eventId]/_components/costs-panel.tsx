@@ -25,7 +25,7 @@ function Sums({ desk: { visit, settlement } }: { desk: VisitDesk }) {
   const ofGuests: [string, string][] = [
     [t("guests"), yuan(fenIn(lines, ["guests"]))],
     [t("collected"), yuan(fenIn(lines, ["collected"]))],
-    [t("owed"), yuan(visit.owedFen)],
+    [t(visit.owedFen < 0 ? "overpaid" : "owed"), yuan(Math.abs(visit.owedFen))],
   ]
   return <FactList rows={[[t("office"), yuan(officeFenOf(lines))], ...(visit.kind === "reception" ? ofGuests : [])]} />
 }
