@@ -2,17 +2,23 @@
 // The blocks of lib/documents/schema/report.ts.
 #let subhead(words) = block(above: 16pt, below: 8pt, sticky: true, text(size: 12pt, weight: "bold", words))
 
+#let amount = regex("^-?[0-9,]+[.][0-9]{2}$")
+#let is-amount(value) = type(value) == str and value.contains(amount)
+
 #let rows-of(part) = {
   if part.title != "" { subhead(part.title) }
   let tall = part.at("handwritten", default: false)
   let counts = range(part.columns.len()).map(x => part.rows.any(row => type(row.at(x)) != str))
+  // The first rows tell a column of money, whose digits stand under each other.
+  let first = part.rows.slice(0, calc.min(5, part.rows.len()))
+  let amounts = range(part.columns.len()).map(x => first.any(row => is-amount(row.at(x))))
   set text(size: 9.5pt)
   table(
     columns: part.columns.map(column => column.width * 1fr),
     inset: (x, y) => (x: 4pt, y: if tall and y > 0 { 10pt } else { 5pt }),
     stroke: hair,
     fill: (x, y) => if y == 0 { rgb("#0000000d") },
-    align: (x, y) => horizon + if counts.at(x) { center } else { left },
+    align: (x, y) => horizon + if amounts.at(x) { right } else if counts.at(x) { center } else { left },
     table.header(..part.columns.map(column => text(weight: "bold", column.header))),
     ..part.rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { str(value) })),
   )
