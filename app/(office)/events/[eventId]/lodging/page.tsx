@@ -2,6 +2,7 @@ import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { groupNamer } from "@/lib/lodging/queries/group-name"
+import { shareNight } from "@/lib/lodging/rules/nights"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { PageFindings } from "../page-findings"
@@ -29,6 +30,11 @@ export default async function LodgingPage(props: LodgingPageProps) {
         : []
     },
   )
+  // Another event's nights matter only where somebody here needs a bed.
+  const rooms = situation.rooms.map((room) => ({
+    ...room,
+    taken: room.taken?.filter((nights) => guests.some(({ asks }) => shareNight(nights, asks))),
+  }))
   const missing = lodging.rooms.length === 0 ? "hotels" : guests.length === 0 ? "needs" : null
   const importing = <LinkButton href={`${base}/import?what=guests`}>{t("import.guests")}</LinkButton>
   return (
@@ -70,7 +76,7 @@ export default async function LodgingPage(props: LodgingPageProps) {
           key={String(asked.room)}
           eventId={event.id}
           hotels={lodging.hotels}
-          rooms={situation.rooms}
+          rooms={rooms}
           guests={guests}
           mayEdit={mayEdit}
           shownRoom={typeof asked.room === "string" ? asked.room : ""}

@@ -57,7 +57,7 @@ export function RoomCard({ room, plan, looking, isShown, onPlace }: Props) {
   const notes = [
     t("plan.beds", { count: room.beds }),
     room.stepFree && t("fields.stepFree"),
-    room.taken && t("plan.shared"),
+    room.taken?.length && t("plan.shared"),
   ]
   return (
     <li

@@ -63,7 +63,10 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
     moves: readonly (readonly [PlanGuest, string | null, boolean?])[],
     text: string,
   ): Promise<boolean> {
-    if (busy) return false
+    if (busy) {
+      setStatus({ text: t("plan.tooSoon"), refused: true })
+      return false
+    }
     const outcome = await moving.run({
       eventId,
       moves: moves.map(([guest, roomId, pinned]) => ({
@@ -85,7 +88,7 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
     inRoom,
     nameOf,
     words,
-    status,
+    status: busy ? { text: t("plan.saving"), refused: false } : status,
     busy,
     whyNot,
     whyNoExchange,
