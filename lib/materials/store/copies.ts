@@ -62,12 +62,15 @@ export const takeCopyDeed = (actor: Actor, ask: OneMaterial, entry: Received<Cop
     return locked.ok ? writeDeed({ tx, actor, material: found.material }, entry) : locked
   })
 
-/** The user answers by name for these missing copies, so that their meeting can be closed. They stay missing until they come back. */
+/**
+ * The user answers by name for these missing copies, so that their meeting can be closed. They stay missing until they come back,
+ * and one that is signed for already keeps its signature.
+ */
 export const signForMissing = (actor: Actor, ask: z.output<typeof signMissingAsk>) =>
   withMaterial(actor, ask, async (open) => {
     const { materialId, numbers, reason } = ask
     await open.tx.materialCopy.updateMany({
-      where: { materialId, number: { in: numbers }, outAt: { not: null }, backAt: null },
+      where: { materialId, number: { in: numbers }, outAt: { not: null }, backAt: null, signedBy: "" },
       data: { signedBy: actor.name, signedReason: reason },
     })
     await auditMaterial(open, "material.sign_missing", { copyNumbers: numbers, reason })

@@ -138,6 +138,7 @@ test("a numbered copy comes back once, and its meeting closes over a missing one
   expect(codeOf(await removeMaterial(organiser, ask))).toBe("copies_still_out")
   expect(codeOf(await setState(materialId, "final"))).toBe("copies_still_out")
   accepted(await signForMissing(organiser, { ...ask, numbers: [4], reason: "明早送回" }))
+  accepted(await signForMissing(organiser, { ...ask, numbers: [4], reason: "另一次签字" }))
   accepted(await close())
   expect(await printed({ kind: "register", material: materialId })).toMatch(/003张三.*赵四代交.*004赵四.*明早送回/)
   expect(await printed({ kind: "copies", material: materialId })).toContain("CL9N004")

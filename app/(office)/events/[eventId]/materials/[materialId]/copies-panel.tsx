@@ -36,6 +36,7 @@ export async function CopiesPanel({
       </Panel>
     )
   const missing = (await locatedCopies(material, desk)).filter(isMissing)
+  const unsigned = missing.filter(({ signedBy }) => signedBy === "")
   const out = copies.filter(({ outAt }) => outAt !== null).length
   const words = { t, changes, zone: desk.event.zone }
   return (
@@ -47,14 +48,14 @@ export async function CopiesPanel({
         actions={
           <>
             <SheetLinks eventId={eventId} kinds={["copies", "register"]} about={{ material: materialId }} />
-            {desk.mayEdit && missing.length > 0 ? (
+            {desk.mayEdit && unsigned.length > 0 ? (
               <FormDialog
                 size="sm"
                 label={t("copies.sign")}
-                lead={t("copies.signLead", { count: missing.length })}
+                lead={t("copies.signLead", { count: unsigned.length })}
                 submit={t("copies.sign")}
                 action={signMissingAction}
-                fixed={{ eventId, materialId, numbers: missing.map(({ number }) => number) }}
+                fixed={{ eventId, materialId, numbers: unsigned.map(({ number }) => number) }}
               >
                 <TextField name="reason" label={t("copies.reason")} required minLength={2} maxLength={200} />
               </FormDialog>
