@@ -40,7 +40,12 @@ function read({ event, locale, now, day }: CoverageAsk, { lodging, participants 
     fillings(id) {
       const guest = lodgers.get(id)?.wanted
       if (!guest) return []
-      return choicesOf(situation, id).map((choice) => {
+      const choices = choicesOf(situation, id)
+      if (choices.length === 0 && !guest.sex && !guest.single) {
+        const words = say((own) => own("shortage", { code: "no_sex", night: "" }))
+        return [{ key: "sex", words, href: `/events/${event.id}/people/${id}` }]
+      }
+      return choices.map((choice) => {
         const { place, because } = choiceWords(lodging, situation, guest, choice)
         return { key: choice.key, words: say(place), because: say(because), fen: choice.fen }
       })
