@@ -65,12 +65,9 @@ export function handbookParts(
   const lists = loads.map(
     ({ bus, riders }): HandbookTable => ({
       title: bus.name,
-      columns: [
-        [t("name"), 6],
-        [t("bus"), 4],
-      ],
-      abreast: 3,
-      rows: riders.map((id) => ({ key: id, cells: [names.get(id) ?? "", bus.name] })),
+      columns: [["", 1]],
+      abreast: 5,
+      rows: riders.map((id) => ({ key: id, cells: [names.get(id) ?? ""] })),
     }),
   )
   const tables = [fleet, timetable, ...(readers === "PRESS" || readers === "AUDITOR" ? [] : lists)]

@@ -112,45 +112,55 @@ function discussionRooms({ paper, meetings }: Ground): HandbookTable[] {
   })
 }
 
-const lists = ({ paper }: Ground, people: readonly Participant[]): HandbookTable[] =>
+/** Those who lead a group stand first in its list, the head before the deputy heads. */
+const dutyPlace = ({ duty }: Participant): number => (duty === "" ? 2 : duty.startsWith("副") ? 1 : 0)
+
+const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTable[] =>
   Array.from(
     groupedBy(people, ({ groupName, category }) => groupName || categoryWords(paper, category)),
     ([title, own]) => ({
       title,
       columns: [
         [paper.t("column.name"), 7],
-        [paper.t("column.duty"), 5],
+        [own[0]?.category === "STAFF" ? t("teamDuty") : paper.t("column.duty"), 5],
         [paper.t("column.post"), 20],
       ],
-      rows: own.map(({ id, duty, unit, post }) => ({
-        key: id,
-        cells: [toldApart(paper, id), duty, post.includes(unit) ? post : `${unit} ${post}`.trim()],
-      })),
+      rows: [...own]
+        .sort((a, b) => dutyPlace(a) - dutyPlace(b))
+        .map(({ id, duty, unit, post }) => ({
+          key: id,
+          cells: [toldApart(paper, id), duty, post.includes(unit) ? post : `${unit} ${post}`.trim()],
+        })),
     }),
   )
 
-/** The first plenary in a hall has everybody's seat, and each later one only the seats that differ from it. */
+/** A plenary in which most keep their seats from the last full list of its hall has only the seats that differ. */
 function seats({ paper, meetings, people, t }: Ground): HandbookTable[] {
-  const seated = meetings.filter(isPlenary).flatMap((meeting) => {
-    const hallId = paper.plan.seating.find(({ meetingId }) => meetingId === meeting.id)?.hallId
-    return hallId ? { meeting, hallId, seats: seatsOf(paper, meeting.id) } : []
-  })
-  return seated.map(({ meeting, hallId, seats: own }) => {
-    const first = seated.find((other) => other.hallId === hallId && other.seats.size > 0)
-    const usual = first && first.meeting !== meeting ? first : null
-    return {
-      title: usual ? t("seatsBeside", { meeting: meeting.title, first: usual.meeting.title }) : meeting.title,
-      columns: [
-        [paper.t("column.name"), 1],
-        [paper.t("column.seat"), 1],
-      ],
-      abreast: 2,
-      rows: people.flatMap(({ id }) => {
-        const seat = own.get(id)
-        if (!seat || usual?.seats.get(id)?.seatId === seat.seatId) return []
-        return { key: `${meeting.id} ${id}`, cells: [toldApart(paper, id), seatWords(paper, seat)] }
-      }),
+  const lastFull = new Map<string, { readonly title: string; readonly seats: ReturnType<typeof seatsOf> }>()
+  return meetings.filter(isPlenary).flatMap(({ id: meetingId, title }): HandbookTable[] => {
+    const hallId = paper.plan.seating.find((seating) => seating.meetingId === meetingId)?.hallId
+    const own = seatsOf(paper, meetingId)
+    const usual = lastFull.get(hallId ?? "")
+    const rows = people.flatMap(({ id }) => {
+      const seat = own.get(id)
+      if (!seat) return []
+      const moved = usual?.seats.get(id)?.seatId !== seat.seatId
+      return { key: `${meetingId} ${id}`, cells: [toldApart(paper, id), seatWords(paper, seat)], moved }
+    })
+    if (!hallId || rows.length === 0) return []
+    const columns = [
+      [paper.t("column.name"), 1],
+      [paper.t("column.seat"), 1],
+    ] as const
+    const moved = rows.filter((row) => row.moved)
+    if (!usual || moved.length * 2 > rows.length) {
+      lastFull.set(hallId, { title, seats: own })
+      return [{ title, columns, abreast: 2, rows }]
     }
+    const first = usual.title
+    return moved.length > 0
+      ? [{ title: t("seatsBeside", { meeting: title, first }), columns, abreast: 2, rows: moved }]
+      : [{ title, columns: [["", 1]], rows: [{ key: meetingId, cells: [t("seatsAs", { first })] }] }]
   })
 }
 

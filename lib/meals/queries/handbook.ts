@@ -1,6 +1,6 @@
 import { partyNames } from "@/lib/buses/rules/words"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { clauses, listed } from "@/lib/kernel/listed"
+import { listed } from "@/lib/kernel/listed"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import type { HandbookAsk, HandbookPart, HandbookTable } from "@/lib/nouns/schema/handbook"
@@ -31,39 +31,49 @@ export async function handbookParts(
     {
       title: "",
       columns: [
-        [t("day"), 7],
+        [t("day"), 9],
         [t("name"), 5],
-        [t("hours"), 7],
-        [t("place"), 8],
-        [t("audience"), 14],
+        [t("hours"), 8],
+        [t("place"), 10],
+        [t("audience"), 10],
       ],
       rows: sittings.map((sitting) => {
-        const waves = waveRows(wavesOf(sitting, facts.participants), names, wording).map(
-          ([time, who]) => `${time} ${who}`,
-        )
         const day = dayLabel(fromMinutes(sitting.from), zone, locale)
-        const who = clauses(waves, locale) || audienceText(sitting, wording, people)
+        const who = audienceText(sitting, wording, people)
         return { key: sitting.id, cells: [day, sitting.name, sittingHours(sitting, zone, locale), sitting.place, who] }
       }),
     },
   ]
   for (const sitting of sittings)
-    tables.push({
-      title: sittingTitle(sitting, zone, locale),
-      columns: [
-        [t("table"), 4],
-        [t("people"), 30],
-      ],
-      rows: (await diningTablesOf(sitting, facts)).map(({ label, people: ids }) => ({
-        key: `${sitting.id} ${label}`,
-        cells: [
-          label,
-          listed(
-            ids.map((id) => listedAs(facts.participants, id)?.name ?? ""),
-            locale,
-          ),
+    tables.push(
+      {
+        title: sittingTitle(sitting, zone, locale),
+        columns: [
+          [t("waveStart"), 5],
+          [t("people"), 30],
         ],
-      })),
-    })
+        rows: waveRows(wavesOf(sitting, facts.participants), names, wording).map(([time, who], at) => ({
+          key: `${sitting.id} wave ${at}`,
+          cells: [time, who],
+        })),
+      },
+      {
+        title: sittingTitle(sitting, zone, locale),
+        columns: [
+          [t("table"), 4],
+          [t("people"), 30],
+        ],
+        rows: (await diningTablesOf(sitting, facts)).map(({ label, people: ids }) => ({
+          key: `${sitting.id} ${label}`,
+          cells: [
+            label,
+            listed(
+              ids.map((id) => listedAs(facts.participants, id)?.name ?? ""),
+              locale,
+            ),
+          ],
+        })),
+      },
+    )
   return [{ key: "meals", order: 90, title: t("plan"), tables: tables.filter(({ rows }) => rows.length > 0) }]
 }

@@ -135,12 +135,10 @@ test("a sitting is planned, ordered, changed and served, and each slip gets its 
     "午餐：1月13日 周三 12:15 食堂",
   ])
   const [{ tables }] = await handbookParts({ event, locale: "zh-CN", readers: "DEPUTY" }, await snapshotOf(event))
-  expect(tables[0].rows[1].cells).toEqual([
-    "1月14日 周四",
-    "午餐",
-    "12:00–13:00",
-    "食堂",
-    "12:00 城关镇代表团、工作人员；12:15 南坪镇代表团",
+  expect(tables[0].rows[1].cells.slice(0, 4)).toEqual(["1月14日 周四", "午餐", "12:00–13:00", "食堂"])
+  expect(tables.find(({ title }) => title.includes("1月14日")).rows.map(({ cells }) => cells)).toEqual([
+    ["12:00", "城关镇代表团、工作人员"],
+    ["12:15", "南坪镇代表团"],
   ])
 
   const afterwards = at("2027-01-13", "13:30")
