@@ -55,6 +55,8 @@ export type ImportSituation = {
   unattended?: boolean
   /** The fields that this list keeps, where those are not all. Differences in others are no changes. */
   fields?: readonly FieldName[]
+  /** A blank cell leaves what is stored, instead of clearing it. */
+  blankKeeps?: boolean
   /** People (personId) whose own details belong to other events too, and may not be written here. */
   kept: ReadonlySet<string>
   /** The characters of a text that the print fonts lack. */
@@ -133,6 +135,8 @@ export function planImport(
   const parsed = parseSheets(tables, choices, situation.groups)
   const { fields } = situation
   if (fields) for (const row of parsed) row.given = new Set(fields.filter((field) => row.given.has(field)))
+  if (situation.blankKeeps)
+    for (const row of parsed) row.given = new Set([...row.given].filter((field) => row.values[field] !== ""))
   for (const row of parsed)
     for (const char of situation.missingGlyphs(row.values.name))
       row.problems.push({ field: "name", code: "rare_character", severity: "warning", data: { char } })

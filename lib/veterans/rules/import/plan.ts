@@ -78,7 +78,7 @@ export function planRoll(
   resolutions: Readonly<Record<string, string>>,
   { people: situation, veterans, health: kept, today }: RollSituation,
 ): RollPlan {
-  const plan = planImport(tables, personSheets(sheets), resolutions, situation)
+  const plan = planImport(tables, personSheets(sheets), resolutions, { ...situation, blankKeeps: true })
   const cellsAt = new Map<string, Readonly<Record<string, Cell>>>()
   for (const { index, include, headerRow, mapping } of sheets)
     for (const record of include ? readRows(tables[index]?.rows ?? [], headerRow, mapping, VETERAN_COLUMNS) : [])
