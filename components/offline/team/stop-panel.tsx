@@ -3,7 +3,7 @@ import { type FormEvent, useEffect, useState } from "react"
 import { TextField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { clockText } from "@/lib/kernel/day-minutes"
-import { carWords, dayWords } from "@/lib/veterans/rules/day-words"
+import { cardCarWords, dayWords } from "@/lib/veterans/rules/day-words"
 import { LONGEST_NOTE, LONGEST_WISH, type StopCard, type StopResult } from "@/lib/veterans/schema/phone"
 import type { TeamDeed } from "@/lib/veterans/schema/round"
 
@@ -56,7 +56,7 @@ export function StopPanel({ card, checkUp, today, record }: Props) {
     card.household,
     lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) }),
   ]
-  const cars = card.cars ? carWords(card.cars, t) : []
+  const cars = card.cars ? cardCarWords(card.cars, card.result, t) : []
   return (
     <section className="flex flex-col gap-2 break-words rounded-lg border border-line bg-white p-4">
       <div>

@@ -10,9 +10,11 @@ export function driverTripOf(trip: TripSheet): DriverTrip {
   const back = trip.stops.findLast(
     (stop) => waiting.has(stop.requestId) && stop.leg === "BACK" && stop.kind === "PICK_UP",
   )
-  const calls = rides.flatMap(({ contact, riders }) =>
-    contact ? [{ name: contact, phone: /\+?\d[\d -]{5,}\d/.exec(contact)?.[0] ?? "" }] : riders,
-  )
+  const calls = rides.flatMap(({ who, contact, riders }) => {
+    // On a shared trip, the driver must know whose phone and door a contact is.
+    const name = rides.length > 1 && !contact.includes(who) ? `${who} ${contact}` : contact
+    return contact ? [{ name, phone: /\+?\d[\d -]{5,}\d/.exec(contact)?.[0] ?? "" }] : riders
+  })
   return {
     id,
     ticket,

@@ -63,11 +63,15 @@ const tidied = (wish: Wish): Wish => ({
   backAt: wish.shape === "ONE_WAY" ? null : wish.backAt,
 })
 
-/** Checks a wish. Its value says whether it needs approval, and has the reason for a holiday: the purpose, unless one is given. */
+/**
+ * Checks a wish. Its value says whether it needs approval, and has the reason for a holiday: the purpose, unless one is given.
+ * Nobody who has died gets on; `aboard` are those who ride already.
+ */
 async function checked(
   tx: Tx,
   wish: Wish,
   now: Date,
+  aboard: readonly string[] = [],
 ): Promise<Outcome<{ needsApproval: boolean; holidayReason: string }>> {
   const refusal = wishRefusal(wish, toMinutes(now))
   if (refusal) return refuse(refusal)
@@ -76,6 +80,11 @@ async function checked(
   const personIds = new Set([...wish.riderIds, ...(wish.payer?.kind === "person" ? [wish.payer.id] : [])])
   if ((await tx.person.count({ where: { id: { in: [...personIds] } } })) < personIds.size)
     return refuse({ code: "no_such_person" })
+  const dead = await tx.person.findFirst({
+    where: { id: { in: wish.riderIds.filter((id) => !aboard.includes(id)) }, death: { isNot: null } },
+    select: { name: true },
+  })
+  if (dead) return refuse({ code: "car_rider_dead", name: dead.name })
   const office = await officeSettingsOf(tx)
   const onHoliday = [wish.at, wish.backAt ?? wish.at].some((minute) => isHoliday(dayIn(office, minute), office.ownDays))
   const holidayReason = onHoliday ? wish.holidayReason || wish.purpose : ""
@@ -96,7 +105,7 @@ const audited = (request: CarRequest) => ({
 })
 export const requestSubject = (request: CarRequest) => ({ kind: "car_request", id: request.id, title: whoOf(request) })
 
-/** Makes a request, which waits for the approver where the office's rule or a holiday wants it. Refuses as `wishRefusal`. */
+/** Makes a request, which waits for the approver where the office's rule or a holiday wants it. Refuses as `wishRefusal`, and car_rider_dead. */
 export async function makeRequest(
   tx: Tx,
   actor: Actor,
@@ -179,7 +188,7 @@ export async function changeRequest(
   const before = await requestById(tx, requestId)
   if (!before) return refuse({ code: "no_such_car_request" })
   const wish = tidied({ ...before, ...change })
-  const check = await checked(tx, wish, now)
+  const check = await checked(tx, wish, now, isLive(before) ? before.riderIds : [])
   if (!check.ok) return check
   const plan = await planAround(tx, [before, wish], now)
   const stateOf = (leg: (typeof LEGS)[number]) => tripOf(plan.trips, { requestId, leg })?.state ?? "PLANNED"

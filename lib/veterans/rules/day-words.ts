@@ -2,7 +2,7 @@ import type { Say } from "next-intl"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import type { Car } from "../schema/phone"
+import type { Car, StopCard } from "../schema/phone"
 import type { Round } from "../schema/round"
 
 /** "1月12日 周二" for an ISO day; "" for none. */
@@ -22,3 +22,7 @@ export const carWords = (cars: readonly Car[], t: Say<"veterans">): string[] => 
   ),
   ...(cars.length < 2 ? [t(cars.length === 0 ? "ride.open" : "ride.otherWay")] : []),
 ]
+
+/** The cars on a card. Somebody who has a result and no car does not wait for one. */
+export const cardCarWords = (cars: readonly Car[], result: StopCard["result"], t: Say<"veterans">): string[] =>
+  result !== "" && cars.length === 0 ? [] : carWords(cars, t)

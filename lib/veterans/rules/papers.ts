@@ -8,7 +8,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import type { StopCard } from "../schema/phone"
 import type { Round, Team, WishLine } from "../schema/round"
 import { TEXT_FIELDS, type Veteran } from "../schema/veteran"
-import { carWords, daysWords, dayWords, whenWords } from "./day-words"
+import { cardCarWords, daysWords, dayWords, whenWords } from "./day-words"
 import { apartFrom, type RoundFacts, type RoundLine, type Tally, tallyOf } from "./lines"
 import { goneWords, rideWords, stateWords } from "./words"
 
@@ -35,7 +35,7 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
       lines(name, spouse && t("phone.withSpouse", { name: spouse })),
       lines(address, phone),
       lines(wishes, household, lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) })),
-      isCheckUp ? lines(...(cars ? carWords(cars, t) : [t("ride.ownWay")])) : listed(bring, locale),
+      isCheckUp ? lines(...(cars ? cardCarWords(cars, result, t) : [t("ride.ownWay")])) : listed(bring, locale),
       result === "visited" ? t("states.visited", { checkUp: String(isCheckUp) }) : "",
     ],
   )

@@ -1,8 +1,10 @@
 import { beforeAll, expect, test } from "vitest"
+import { sheetsOf } from "@/lib/car-accounts/queries/sheets"
+import { driverTripOf } from "@/lib/car-accounts/rules/driver"
 import { requestsOfOrigin } from "@/lib/cars/queries/requests"
 import { dispatchRequests } from "@/lib/cars/store/dispatch"
 import { saveDistance } from "@/lib/cars/store/places"
-import { cancelRequest } from "@/lib/cars/store/requests"
+import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/store/requests"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { membersOn } from "@/lib/directory/queries/bodies"
 import { standingLinkByToken, standingLinksFor } from "@/lib/directory/queries/standing-links"
@@ -154,6 +156,7 @@ test.each([
   ["tabs and a byte order mark", "\ufeff姓名\t住址\r\n李守信\t文昌路8号\r\n", ["unchanged"]],
   ["other columns in another order", "现住址;手机;老干部姓名\n文昌路9号;139 0000 7103;李 守 信", ["update"]],
   ["a blank cell", "姓名,住址\n李守信,", ["unchanged"]],
+  ["a blank phone and a blank post", "姓名,原职务,电话\n李守信,,", ["unchanged"]],
   ["names alone", "李守信\n新同志", ["unchanged", "create"]],
   ["somebody of the directory", "姓名,住址\n赵四,东关村1号", ["create"]],
   ["a death that is not entered", "姓名,备注\n李守信,已故", ["error"]],
@@ -209,6 +212,8 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   expect(lines.map(({ ride }) => `${ride.state} ${ride.cars.map(({ leg }) => leg)}`)).toEqual(
     Array(3).fill("served OUT,BACK"),
   )
+  const calls = (await sheetsOf(db(), {})).flatMap((trip) => driverTripOf(trip).calls)
+  expect.soft(calls).toContainEqual({ name: "赵德厚 13900007101 和平街12号", phone: "13900007101" })
 
   const refusal = { roundId, personId: await idOf("钱秀英"), note: "在外地" }
   accepted(await markStop(keeper, { ...refusal, was: "", result: "declined" }, NOW))
@@ -223,7 +228,11 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   accepted(await arrangeStop(keeper, move, NOW))
   accepted(await saveVeteran(keeper, veteranAsk.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
   await paper({ paper: "routes", round: roundId })
+  const his = (await requestsOfOrigin(db(), "round")).find(({ riders }) => riders[0].name === "赵德厚")
   await dies("赵德厚", { spouseName: "孙玉兰" })
+  const dead = { refusal: { code: "car_rider_dead", name: "赵德厚" } }
+  expect(await inTransaction((tx) => changeRequest(tx, administrator, { requestId: his.id }, NOW))).toMatchObject(dead)
+  expect(await inTransaction((tx) => makeRequest(tx, administrator, his, NOW))).toMatchObject(dead)
   expect(await db().trip.count({ where: { state: "PLANNED" } })).toBe(0)
   const [{ payload }] = await db().outboxMessage.findMany({ where: { kind: "veterans" } })
   expect(payload).toMatchObject({ name: "周海燕", text: expect.stringContaining("赵德厚已去世") })
@@ -254,6 +263,21 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   expect(await tally(roundId)).toMatchObject({ arranged: 2, missing: 0 })
   accepted(await deleteRound(keeper, { roundId }, NOW))
   expect(await rides()).toEqual({})
+})
+
+test("a route promises no car to somebody who came early or was not met, and who was not met is shared out again", async () => {
+  const { roundId } = await makeRound("checkUp", "补检")
+  const results = { 赵德厚: "visited", 钱秀英: "declined", 李守信: "notMet" } as const
+  expect(await paper({ paper: "routes", round: roundId })).toContain("待派车")
+  for (const [name, result] of Object.entries(results))
+    accepted(await markStop(keeper, { roundId, personId: await idOf(name), note: "", was: "", result }, NOW))
+  expect.soft(await paper({ paper: "routes", round: roundId })).not.toContain("待派车")
+  accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
+  expect(await tally(roundId)).toMatchObject({ arranged: 1, missing: 0 })
+  accepted(
+    await markStop(keeper, { roundId, personId: await idOf("赵德厚"), note: "", was: "visited", result: "" }, NOW),
+  )
+  accepted(await deleteRound(keeper, { roundId }, NOW))
 })
 
 test("a phone's entries count once, a wish is a task of the responsible person, and a closed round keeps its roll", async () => {
