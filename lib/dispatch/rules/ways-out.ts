@@ -133,7 +133,9 @@ function wayOutBy(day: Day, { kind, own, other, hired }: Concession): WayOut | n
     ...after,
     kind: isShift ? (sharesWith.length > 0 ? "share" : "shift") : kind,
     vehicle:
-      after.trips.find((trip) => !trip.fixed && trip.stops.some((stop) => stop.request === request.id))?.vehicle ?? "",
+      after.changes.find((change) => change.request === request.id && change.before === null)?.after?.vehicle ??
+      after.trips.find((trip) => !trip.fixed && trip.stops.some((stop) => stop.request === request.id))?.vehicle ??
+      "",
     sharesWith,
     other: other?.id ?? null,
     shift: served.shift,

@@ -3,10 +3,8 @@ import type { Tx } from "@/lib/platform/db"
 import type { DeathFacts } from "../facts"
 
 export async function installation(tx: Tx, { event }: { event: { id: string } }): Promise<DeathFacts["dead"]> {
-  const places = await tx.participation.findMany({
-    where: { eventId: event.id, person: { death: { isNot: null } } },
-    select: { id: true },
-  })
+  const places = await tx.$queryRaw<{ id: string }[]>`
+    SELECT place.id FROM "Death" JOIN "Participation" place USING ("personId") WHERE place."eventId" = ${event.id}`
   const ids = places.map(({ id }) => id)
   return [...(await deadBefore(ids, tx))].map(([id, name]) => ({ id, name }))
 }

@@ -25,6 +25,15 @@ describe("ways out", () => {
     expect(new Set(ways.map(({ kind }) => kind)).size).toBe(3)
   })
 
+  test("where only the way back lacks a car, the offer names that car", () => {
+    const asked = outing("a", "city", "9:00", "16:00")
+    const { trips } = planDay(dayOf([{ ...asked, back: undefined }]))
+    const vehicles = [car("1", { to: at("13:00") }), car("2", { from: at("13:00") })]
+    expect(waysOut(dayOf([asked], { vehicles, previous: trips }), "a")).toMatchObject([
+      { kind: "as_asked", vehicle: "2" },
+    ])
+  })
+
   const first = { priority: 1, alone: true }
   const toCity = ride("a", leg("office", "city", "9:00"), first)
   const hired = car("bus", { seats: 20, tariff: { perKilometre: 100, perHour: 600, perTrip: 20_000 } })
