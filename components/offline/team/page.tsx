@@ -16,7 +16,11 @@ function withDeeds(card: StopCard, deeds: readonly TeamDeed[]): StopCard {
   const own = deeds.filter(({ personId }) => personId === card.personId)
   const mark = own.filter((deed) => deed.kind === "mark").pop()
   const wish = own.filter((deed) => deed.kind === "wish").pop()
-  return { ...card, result: mark?.result ?? card.result, lastWish: wish ? { text: wish.text, done: false } : card.lastWish }
+  return {
+    ...card,
+    result: mark?.result ?? card.result,
+    lastWish: wish ? { text: wish.text, done: false } : card.lastWish,
+  }
 }
 
 type RowProps = { card: StopCard; checkUp: boolean; unsent: boolean; onOpen: () => void }
