@@ -335,6 +335,7 @@ it("a clerk's late change of a meeting that nobody checks goes out at once, and 
 })
 
 it("who attends a meeting of no body can send somebody, who takes that seat; a member of a body cannot", async () => {
+  await db().room.update({ where: { id: roomId }, data: { needsApproval: false } })
   const keepers = { create: { userId: clerk.id } }
   const body = await db().body.create({ data: { name: "法制委", kind: "committee", keepers } })
   const substituted = async (day: string, names: string, more: object = {}) => {
