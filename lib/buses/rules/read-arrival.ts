@@ -41,7 +41,7 @@ function minuteIn(text: string): number | null {
 
 function stationIn(text: string): string {
   const rest = timesIn(text).reduce((left, { words }) => left.replace(words, " "), text)
-  const names = rest.split(/[\s,;、]/).map((word) => STATION.exec(word.replace(LEAD_IN, ""))?.[0] ?? "")
+  const names = rest.split(/[\s,;、]/).map((word) => STATION.exec(word.replace(LEAD_IN, "").slice(0, 200))?.[0] ?? "")
   return names.findLast((name) => name !== "" && !/[接出进]站$/.test(name)) ?? ""
 }
 

@@ -7,9 +7,12 @@
   set text(weight: "bold") if look in ("bold", "title")
   set text(font: serif) if look == "title"
   // An empty line keeps its height, and no line is broken again.
-  let lines = one.lines.map(line => if line == "" { " " } else { line }).join("\n")
+  let lines = one.lines.map(line => {
+    let words = if line == "" { "\u{a0}" } else { line.replace(" ", "\u{a0}") }
+    if is-right-to-left(words) { text(dir: rtl, words) } else { words }
+  })
   let spare = if side == left { 20mm } else { 0mm }
-  place(dx: one.x * 1mm, dy: one.y * 1mm, block(width: one.width * 1mm + spare, align(side, of-name(lines))))
+  place(dx: one.x * 1mm, dy: one.y * 1mm, block(width: one.width * 1mm + spare, align(side, lines.join(linebreak()))))
 }
 
 #let leaf(one, data) = block(width: 148.5mm, height: 210mm, {

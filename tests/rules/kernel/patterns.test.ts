@@ -9,6 +9,8 @@ const SHORT: Readonly<Record<string, string>> = {
   "lib/platform/base-url.ts": "a setting of the operator",
   "lib/platform/env.ts": "a setting of the operator",
   "lib/platform/join-pdf.ts": "the dictionaries that Typst writes, whose brackets are closed",
+  "lib/buses/rules/read-arrival.ts": "200 characters",
+  "lib/lodging/rules/import/guests.ts": "400 characters",
   "lib/venues/rules/find-seats.ts": "100 characters",
   "lib/meetings/rules/import/time-first.ts": "200 characters",
 }

@@ -5,6 +5,8 @@ import { importsOf, readSources } from "../../support/architecture/scan"
 const sources = readSources(fileURLToPath(new URL("../../..", import.meta.url)), ["lib"])
 const WRITES = /occupancy\s*\.(create|update|delete|upsert)|(INSERT INTO|UPDATE|DELETE FROM) "Occupancy"/
 
+const NO_ROOMS = "cars, drivers and riders only"
+
 /** These write to the ledger and lock no room themselves. */
 const LOCKED_BY_OTHERS: Record<string, string> = {
   "lib/ledger/store/closure.ts": "its callers lock the room that is closed",
@@ -17,6 +19,12 @@ const LOCKED_BY_OTHERS: Record<string, string> = {
   "lib/bookings/store/extend.ts": "openBooking has locked the booking's room",
   "lib/bookings/store/decide.ts": "openOnwards has locked the rooms",
   "lib/bookings/store/appointments.ts": "people's time only, which nobody holds alone",
+  "lib/buses/store/holds.ts": NO_ROOMS,
+  "lib/cars/store/changes.ts": NO_ROOMS,
+  "lib/cars/store/holds.ts": NO_ROOMS,
+  "lib/cars/store/keep-fleet.ts": NO_ROOMS,
+  "lib/cars/store/trip-state.ts": NO_ROOMS,
+  "lib/cars/store/write.ts": NO_ROOMS,
   "lib/privacy/store/erase.ts": "people's time only, which nobody holds alone",
 }
 

@@ -135,7 +135,8 @@ function endsOf(
   const [first, ...further] =
     row
       .text("route")
-      ?.split(/\s*(?:→|->|[—–－-]+|至(?=\S{2}))\s*/)
+      ?.split(/→|->|[—–－-]+|至(?=\S{2})/)
+      .map((place) => place.trim())
       .filter(Boolean) ?? []
   const written =
     row.text("to", 60) ??

@@ -18,7 +18,8 @@ export const roomKey = (hotel: string, number: string): string => labelKey(`${ho
 function priceIn(line: Line): number | null {
   const value = textIn(line, "price")
   if (value === "") return null
-  const fen = fenOf(value.replace(/(?:\s*\/\s*[间晚天夜·]+)+$/u, ""))
+  const [amount = "", ...units] = value.split("/")
+  const fen = units.every((unit) => /^[间晚天夜·]+$/u.test(unit.trim())) ? fenOf(amount) : null
   return fen !== null && fen >= 0 ? fen : complain(line, "price", "unknown_value", { value })
 }
 
