@@ -4,8 +4,10 @@ import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
 import { makeDatabase } from "@/tests/support/clone"
 import { runScript, said } from "@/tests/support/crash"
+import { textOf } from "@/tests/support/pdf-text"
 import { rows, sample } from "../steps/database"
-import { lookAt, lookInBoth, pressButton, readPaper, seeText } from "../steps/look"
+import { lookAt, lookInBoth, pressButton, seeText } from "../steps/look"
+import { sendAndCheck } from "../steps/read-back"
 import { signedIn } from "../steps/sign-in"
 
 useBrowser(undefined, async () => {
@@ -33,18 +35,22 @@ async function choose(field: Locator, option: Parameters<Locator["selectOption"]
   await field.selectOption(option)
 }
 
-async function publishChange(page: Page, event: string): Promise<void> {
-  await page.getByText("等待核对").waitFor()
-  const checker = await signedIn("shenhe", `${event}/change/check`)
-  await pressButton(checker, /^核对无误，发布/)
-  await seeText(checker, "该变动已处理。")
+/** The text of a PDF. Its reader takes Chinese punctuation that is set close for an overlap, so the rules' tests hold the layout. */
+async function paperBehind(page: Page, link: string): Promise<string> {
+  const address = await page.getByRole("link", { name: link }).first().getAttribute("href")
+  const answer = await page.request.get(address ?? "", { maxRetries: 2 })
+  const pages = await textOf(new Uint8Array(await answer.body()))
+  return pages
+    .flatMap(({ boxes }) => boxes.map(({ text }) => text))
+    .join("")
+    .replace(/\s/g, "")
 }
 
 test("a late name is complete in six clicks, her absence leaves nothing behind, and the handbook gets its slip", async () => {
   const event = `/events/${await sample.eventId()}`
   const page = await signedIn("zuzhi", `${event}/handbook`)
   await lookInBoth(page, "handbook")
-  expect(await readPaper(page, "拼版装订（A4）", "handbook-booklet")).toMatch(/云溪宾馆/)
+  expect(await paperBehind(page, "拼版装订（A4）")).toMatch(/云溪宾馆/)
 
   await page.goto(event)
   const clicks = await countClicks(page)
@@ -56,8 +62,7 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   await choose(page.getByLabel("性别"), "FEMALE")
   await seeText(page, /韩雪梅.*云溪宾馆/)
   await lookAt(page, "late-name")
-  await pressButton(page, "确认并送审")
-  await publishChange(page, event)
+  await sendAndCheck(page, "韩雪梅：新增人员")
   expect(await clicks()).toBeLessThanOrEqual(6)
   expect(await holdings("韩雪梅")).toEqual([true, true])
   await page.goto(`${event}/coverage`)
@@ -65,7 +70,7 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   expect(await page.getByRole("link", { name: "韩雪梅" }).count()).toBe(0)
 
   await page.goto(`${event}/handbook`)
-  expect(await readPaper(page, "印勘误表", "handbook-erratum")).toMatch(/（增加）.*韩雪梅/)
+  expect(await paperBehind(page, "印勘误表")).toMatch(/（增加）.*韩雪梅/)
 
   await rows(
     `delete from "Stay" where "participationId" in (select p.id from "Participation" p join "Person" q on q.id = p."personId" where q.name = '韩雪梅')`,
@@ -83,8 +88,7 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   await page.getByRole("listbox", { name: "人员" }).getByRole("option", { name: "韩雪梅" }).first().click()
   await page.getByLabel("原因").fill("因病住院")
   await page.getByLabel("批准人").fill("李秋实")
-  await pressButton(page, "确认并送审")
-  await publishChange(page, event)
+  await sendAndCheck(page, "韩雪梅：请假")
   expect(await holdings("韩雪梅")).toEqual([false, false])
   await page.goto(`${event}/coverage`)
   expect(await page.locator("main").innerText()).not.toContain("韩雪梅")
