@@ -3,12 +3,10 @@ import type { EventHead } from "@/lib/events/schema"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
 import { toMinutes } from "@/lib/kernel/interval"
 import { bedsOf } from "@/lib/lodging/queries/lodging"
-import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import type { EventState } from "@/lib/nouns/schema/change"
-import { participantsOf } from "@/lib/people/queries/participants"
 import { peopleTables } from "@/lib/people/tables"
 import { db, type Tx } from "@/lib/platform/db"
-import { presenceOf } from "@/lib/presence/queries/presence"
+import { stateOfEvent } from "@/lib/presence/queries/event-state"
 import { unitTables } from "@/lib/units/tables"
 import { plainRooms } from "@/lib/venues/queries/rooms"
 import type { RoomDto } from "@/lib/venues/schema"
@@ -24,15 +22,9 @@ export type EventBuses = {
   readonly context: BusContext & { readonly rooms: readonly RoomDto[] }
 }
 
-const eventStateOf = async (eventId: string, tx: Tx = db()): Promise<EventState> => ({
-  participants: await participantsOf(eventId, tx),
-  meetings: await meetingPlansOf(eventId, tx),
-  presence: await presenceOf(eventId, tx),
-})
-
 /** The buses of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
 export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventBuses> {
-  const state = given ?? (await eventStateOf(event.id, tx))
+  const state = given ?? (await stateOfEvent(event.id, tx))
   const rooms = await plainRooms(tx)
   const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [busFacts]), tx })
   const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx) })
@@ -41,7 +33,7 @@ export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventStat
 
 /** The same with the times and rooms of the published version, by which people go whatever the draft says. */
 export async function publishedBuses(event: EventHead, tx: Tx = db()): Promise<EventBuses> {
-  const state = await eventStateOf(event.id, tx)
+  const state = await stateOfEvent(event.id, tx)
   const published = (await latestPublished(tx, event.id))?.snapshot.meetings
   const meetings = state.meetings.map((meeting) => {
     const { startsAt, endsAt, roomId = null, cancelled = false } = published?.find(({ id }) => id === meeting.id) ?? {}

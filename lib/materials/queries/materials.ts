@@ -1,10 +1,7 @@
 import { eventFor } from "@/lib/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
-import { meetingPlansOf } from "@/lib/meetings/queries/plan"
-import type { EventState } from "@/lib/nouns/schema/change"
-import { participantsOf } from "@/lib/people/queries/participants"
 import { db, type Tx } from "@/lib/platform/db"
-import { presenceOf } from "@/lib/presence/queries/presence"
+import { stateOfEvent } from "@/lib/presence/queries/event-state"
 import { type MaterialRows, materialFacts } from "../facts"
 import { mayEditMaterials, maySeeMaterials } from "../policy"
 import type { Material } from "../schema"
@@ -28,13 +25,6 @@ export async function materialsOf(
         FROM "MaterialFile" WHERE "versionId" IN (SELECT id FROM edition))) AS rows`
   return found ? materialFacts.of(found.rows).materials : []
 }
-
-/** The people and meetings from which copies are counted. Callers check permissions. */
-export const stateOfEvent = async (eventId: string, tx: Tx = db()): Promise<EventState> => ({
-  participants: await participantsOf(eventId, tx),
-  meetings: await meetingPlansOf(eventId, tx),
-  presence: await presenceOf(eventId, tx),
-})
 
 /** What the office's pages and prints are made of. Null when the actor may not see the papers. */
 export async function materialDeskFor(actor: Actor, eventId: string) {

@@ -5,11 +5,12 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { db, PREPARED } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
+import { stateOfEvent } from "@/lib/presence/queries/event-state"
 import { audienceOf, meetingOf } from "../rules/audience"
 import { type Passage, passagesWith } from "../rules/search"
 import { currentVersion, isReadable } from "../rules/standing"
 import type { Material } from "../schema"
-import { materialsOf, stateOfEvent } from "./materials"
+import { materialsOf } from "./materials"
 
 type Reader = Pick<DelegateActor, "eventId" | "participationId">
 
