@@ -19,7 +19,19 @@ export const EVENT_MENU = [
   "print",
   "readiness",
 ] as const
-export const OFFICE_MENU = ["today", "meetings", "rooms", "directory", "cars", "visits", "duty", "veterans"] as const
+export const OFFICE_MENU = [
+  "today",
+  "meetings",
+  "rooms",
+  "directory",
+  "cars",
+  "visits",
+  "duty",
+  "veterans",
+  "followUp",
+  "suggestions",
+  "year",
+] as const
 /** "settings" stands at the foot of either menu, and "change" is the button under an event's. */
 export type MenuEntry = (typeof EVENT_MENU | typeof OFFICE_MENU)[number] | "settings" | "change"
 

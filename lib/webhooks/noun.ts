@@ -1,0 +1,5 @@
+import type { Noun } from "@/lib/nouns/schema"
+
+export const webhooks = {
+  name: "webhooks",
+} satisfies Noun
