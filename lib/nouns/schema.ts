@@ -2,6 +2,7 @@ import type { CheckSet, MendPages } from "@/lib/findings/schema"
 import type { Tables } from "@/lib/kernel/tables/table"
 import type { StepArea } from "@/lib/undo-steps/schema"
 import type { AfterRestore, Turn } from "@/lib/undo-steps/store/turn"
+import type { NounArchive } from "./schema/archive"
 import type { OfficeCalendar } from "./schema/calendar"
 import type { OnChange } from "./schema/change"
 import type { Coverage } from "./schema/coverage"
@@ -82,6 +83,9 @@ export type Noun = {
 
   /** Its chapters of an event's handbook. */
   readonly handbook?: Later<HandbookParts>
+
+  /** Its papers for an event's archive, and which of them are missing. */
+  readonly archive?: Later<NounArchive>
 
   readonly jobs?: Later<{ readonly jobs: readonly Job[] }>
 }
