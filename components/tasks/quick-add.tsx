@@ -2,6 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { type FormEvent, useMemo, useRef, useState } from "react"
+import { HowCounted } from "@/components/office/how-counted"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Provisional } from "@/components/ui/provisional"
@@ -92,6 +93,7 @@ export function QuickAdd({ scene }: { scene: TaskScene }) {
         ) : null}
         <Provisional years={read.provisionalYears} />
       </output>
+      <HowCounted steps={read.dueSteps} />
       {unreadTimes.length > 0 ? (
         <fieldset aria-label={t("line.keepUnread")} className="m-0 border-0 p-0">
           <Button size="sm" onClick={() => answer({ keepUnread: true })}>

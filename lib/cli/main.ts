@@ -133,6 +133,11 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./lodge")).run(argv),
   },
   {
+    name: "due",
+    summary: ["计算期限的最后一天", "the last day of a period"],
+    run: async (argv) => (await import("./due")).run(argv),
+  },
+  {
     name: "quorum",
     summary: ["计算法定人数", "whether enough members are present"],
     run: async (argv) => (await import("./quorum")).run(argv),

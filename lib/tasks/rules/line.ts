@@ -1,6 +1,7 @@
 import type { LeadGround, LeadTime } from "@/lib/events/rules/lead-time"
 import { pick } from "@/lib/kernel/pick"
 import { splitAnnotation } from "@/lib/names/rules/normalise"
+import type { CountStep } from "@/lib/office/schema/period"
 import type { TaskRecord } from "../schema"
 import { AREA_WORDS, areaOfTitle } from "./area-words"
 import { deadlinesOfTime, timesOfLine } from "./line-deadline"
@@ -33,6 +34,8 @@ export type ReadLine = {
   readonly unreadTimes: readonly string[]
   /** The years without a holiday notice whose working days were counted for the deadline. */
   readonly provisionalYears: readonly number[]
+  /** How the deadline was counted, where it is the end of a period. */
+  readonly dueSteps: readonly CountStep[]
 }
 
 const NO_LEAD: LeadTime = { stage: "before", leadDays: null, leadMinutes: null }
@@ -167,6 +170,7 @@ export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices 
     unreadTimes,
     dueWords: due?.time.words ?? "",
     provisionalYears: due?.provisionalYears ?? [],
+    dueSteps: due?.steps ?? [],
     task: {
       title,
       meetingId: due?.meetingId ?? given,

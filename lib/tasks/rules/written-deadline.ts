@@ -12,8 +12,10 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { type Moment, readingsOf } from "@/lib/kernel/when/meaning"
 import type { Phrase } from "@/lib/kernel/when/phrase"
 import type { DayTime } from "@/lib/kernel/when/time-words"
-import { instantOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
+import { countPeriod, readPeriod } from "@/lib/office/rules/count-period"
 import { provisionalYears } from "@/lib/office/rules/working-day"
+import type { CountStep } from "@/lib/office/schema/period"
 import { USUAL_DUE_TIME } from "../schema/choices"
 import { leadTimeOf } from "./lead"
 
@@ -21,7 +23,12 @@ import { leadTimeOf } from "./lead"
 export type WrittenDeadline = { readonly phrase: Phrase; readonly words: string }
 
 /** `dueAt` is null for a lead time whose meeting has no time. `provisionalYears`: those without a notice whose working days were counted. */
-export type Deadline = LeadTime & { readonly dueAt: string | null; readonly provisionalYears: readonly number[] }
+export type Deadline = LeadTime & {
+  readonly dueAt: string | null
+  readonly provisionalYears: readonly number[]
+  /** How it was counted, where it is the end of a period that begins today. */
+  readonly steps?: readonly CountStep[]
+}
 
 /** When a part of the day ends for a deadline. */
 const ENDS: Readonly<Record<DayTime, string>> = {
@@ -93,6 +100,13 @@ export function deadlinesOf(
     const provisionalYears = leadYears(counted, ground)
     if (countedFrom === meetingId) return [{ ...lead, dueAt, provisionalYears }]
     return dueAt ? [{ ...fixed, dueAt, provisionalYears }] : []
+  }
+  const period = written.words.endsWith("内") ? readPeriod(written.words) : null
+  if (period) {
+    const { due, steps } = countPeriod(dayOf(now, event.zone), period, ownDays, worksFor(event, ownDays))
+    const dueAt = instantOf(due, USUAL_DUE_TIME, event.zone)?.toISOString() ?? null
+    const provisionalYears = steps.flatMap((step) => (step.step === "provisional" ? step.years : []))
+    return [{ ...fixed, dueAt, provisionalYears, steps: steps.filter(({ step }) => step !== "provisional") }]
   }
   const asked = new Set<string>()
   const works = (day: string): boolean => {
