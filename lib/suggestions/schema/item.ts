@@ -1,0 +1,38 @@
+/** 议案 and 建议. */
+export const ITEM_KINDS = ["suggestion", "motion"] as const
+export type ItemKind = (typeof ITEM_KINDS)[number]
+
+/** 草稿, 待审核, 已退回, 已立案, 已交办, 已撤回. What follows the hand-over is kept with each assignment. */
+export const ITEM_STATES = ["draft", "handedIn", "sentBack", "accepted", "handedOver", "withdrawn"] as const
+export type ItemState = (typeof ITEM_STATES)[number]
+
+/** The states of an item that has been handed in, and was neither sent back nor withdrawn. */
+export const STANDING_STATES: readonly ItemState[] = ["handedIn", "accepted", "handedOver"]
+
+/** "invited" is also the answer of somebody who has signed an earlier version. */
+export const SIGNER_ANSWERS = ["invited", "signed", "declined"] as const
+export type SignerAnswer = (typeof SIGNER_ANSWERS)[number]
+
+/** 单独办理, 主办, 会办, 分别办理. */
+export const UNIT_PARTS = ["alone", "lead", "assisting", "separately"] as const
+export type UnitPart = (typeof UNIT_PARTS)[number]
+
+/** What the committee proposes for a motion: the agenda of this session, or a committee's review after it. */
+export const MOTION_PROPOSALS = ["agenda", "committee"] as const
+export type MotionProposal = (typeof MOTION_PROPOSALS)[number]
+
+/** 案由, 案据 and 方案 (代表法 art. 15). */
+export const TEXT_PARTS = ["cause", "grounds", "plan"] as const
+export type ItemText = { readonly title: string } & Readonly<Record<(typeof TEXT_PARTS)[number], string>>
+
+export const ITEM_LIMITS = {
+  /** Characters of a title, and of a reason. */
+  title: 100,
+  reason: 500,
+  /** The most that an office can allow for the parts of a text together. */
+  text: 20_000,
+  signers: 200,
+  units: 12,
+  /** Items of one change at the desk. */
+  bulk: 1000,
+} as const

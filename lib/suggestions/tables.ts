@@ -1,0 +1,68 @@
+import { z } from "zod"
+import { calendarDay } from "@/lib/events/schema"
+import { account, choice, contact, day, id, label, of, perhaps, prose } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+import { ITEM_KINDS, ITEM_STATES, SIGNER_ANSWERS, UNIT_PARTS } from "./schema/item"
+
+const office = { belongsTo: "office" } as const
+const suggestionId = of("Suggestion")
+const anyDay = day(calendarDay.or(z.literal("")))
+
+export const suggestionTables = {
+  SuggestionDesk: localTable({ id }, { ...office, internal: "userIds settings" }),
+  SuggestionIntake: localTable(
+    { id, title: label(), eventId: perhaps("Event"), bodyId: perhaps("Body") },
+    { ...office, internal: "year kind motionDeadline closesAt signersNeeded countedFor" },
+  ),
+  Suggestion: localTable(
+    {
+      id,
+      intakeId: of("SuggestionIntake"),
+      kind: choice(ITEM_KINDS),
+      state: choice(ITEM_STATES),
+      number: label(),
+      title: prose(),
+      subject: label(),
+      delegation: label(),
+      contact: contact(),
+      mergedIntoId: perhaps("Suggestion"),
+      reason: prose(),
+      enteredBy: account(),
+      handedOverOn: anyDay,
+    },
+    { ...office, internal: "wasMotion serial version isOpen proposal handedInAt terms titleTerms revision" },
+  ),
+  SuggestionText: localTable(
+    { suggestionId, title: prose(), cause: prose(), grounds: prose(), plan: prose(), byName: prose() },
+    { ...office, key: ["suggestionId", "version"], internal: "version at" },
+  ),
+  SuggestionSigner: localTable(
+    {
+      id,
+      suggestionId,
+      personId: perhaps("Person"),
+      name: prose(),
+      delegation: label(),
+      answer: choice(SIGNER_ANSWERS),
+    },
+    {
+      ...office,
+      unique: [["suggestionId", "position"]],
+      internal: "position signedVersion answeredAt onPaper",
+      ignoresChange: "A signature is the deputy's own, and passes to no successor.",
+    },
+  ),
+  SuggestionPlan: localTable({ id, suggestionId, unitId: of("Unit"), part: choice(UNIT_PARTS) }, office),
+  SuggestionAssignment: localTable(
+    {
+      id,
+      suggestionId,
+      unitId: perhaps("Unit"),
+      unitName: label(),
+      part: choice(UNIT_PARTS),
+      handedOn: anyDay,
+      endedOn: anyDay,
+    },
+    { ...office, unique: [["followUpId"]], internal: "followUpId" },
+  ),
+}
