@@ -148,6 +148,14 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./absences")).run(argv),
   },
   {
+    name: "suggestions",
+    summary: [
+      "核查建议办理台账：逾期和不满意",
+      "find late, overdue and badly rated replies in a ledger of suggestions",
+    ],
+    run: async (argv) => (await import("./suggestions")).run(argv),
+  },
+  {
     name: "count",
     summary: ["核对计票单并确定当选人", "check count sheets and find who is elected"],
     run: async (argv) => (await import("./count")).run(argv),
