@@ -3,18 +3,12 @@ import type { EventHead } from "@/lib/events/schema"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, midnightOf } from "@/lib/kernel/zoned"
 import type { TaskRecord } from "../schema"
+import { chase, type Reminder, type ToldAt } from "./chase"
 import { isOverdue } from "./key-tasks"
 import { isUnaccepted } from "./task"
 
-/** `mark` is kept with the task, so that nothing is said twice. */
-export type TaskReminder = {
-  readonly to: string
-  readonly why: "given" | "moved" | "calledOff" | "restored" | "dueSoon" | "unaccepted" | "overdue"
-  readonly mark: string
-}
+export type TaskReminder = Reminder<"given" | "moved" | "calledOff" | "restored" | "dueSoon" | "unaccepted" | "overdue">
 
-/** Milliseconds after the owner was reminded until the leading official is told. */
-const ESCALATE = 2 * 3_600_000
 /** What is due sooner (milliseconds) is told even in the quiet hours. */
 const PRESSING = 2 * 3_600_000
 
@@ -25,7 +19,7 @@ const PRESSING = 2 * 3_600_000
  */
 export function remindersFor(
   task: TaskRecord & { readonly calledOff: boolean },
-  toldAt: Readonly<Record<string, number>>,
+  toldAt: ToldAt,
   { zone, settings }: Pick<EventHead, "zone" | "settings">,
   now: Date,
 ): TaskReminder[] {
@@ -53,11 +47,6 @@ export function remindersFor(
     ...(isUnaccepted(task, midnightOf(now, zone)) ? [toOwner("unaccepted", `unaccepted ${given}`)] : []),
     ...(isOverdue(task, now) ? [toOwner("overdue", `overdue ${given} ${dueAt}`)] : []),
   ]
-  const upwards = lapses.flatMap(({ why, mark }) =>
-    leaderId && leaderId !== ownerId && now.getTime() - (toldAt[mark] ?? now.getTime()) >= ESCALATE
-      ? { to: leaderId, why, mark: `${mark} ${leaderId}` }
-      : [],
-  )
-  const others = [...(soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []), ...lapses, ...upwards]
-  return [...news, ...others.filter(({ mark }) => toldAt[mark] === undefined)]
+  const notes = soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []
+  return [...news, ...chase({ notes, lapses, superior: leaderId }, toldAt, now)]
 }

@@ -3,18 +3,14 @@ import { writeAudit, writeAudits } from "@/lib/audit/store"
 import { recountLeadTimes } from "@/lib/events/store/lead-times"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import { nameByContent } from "@/lib/kernel/file-ending"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { storable } from "@/lib/kernel/storable"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
+import { checkEvidence, evidenceName } from "../rules/evidence"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
-import { TASK_FILE_LIMITS } from "../schema/choices"
 import { workerIn } from "./worker"
-
-const MB = 2 ** 20
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 
@@ -91,18 +87,14 @@ async function keepFile(
   name: string,
   bytes: Uint8Array<ArrayBuffer>,
 ): Promise<Outcome<null>> {
-  const { limitMb, most, linkMb } = TASK_FILE_LIMITS
-  if (bytes.length > limitMb * MB || (await tx.taskFile.count({ where: { taskId } })) >= most)
-    return refuse({ code: "task_file_too_big", limitMb, most })
   const sender = actor.kind === "delegate" ? actor.participationId : null
-  if (sender) {
-    const [sent] = await tx.$queryRaw<{ bytes: number }[]>`
-      SELECT coalesce(sum(octet_length(bytes)), 0)::int AS bytes FROM "TaskFile" JOIN "Task" task ON task.id = "taskId"
-      WHERE "eventId" = ${eventId} AND sender = ${sender}`
-    if ((sent?.bytes ?? 0) + bytes.length > linkMb * MB) return refuse({ code: "link_files_full", linkMb })
-  }
+  const [sent] = await tx.$queryRaw<{ bytes: number }[]>`
+    SELECT coalesce(sum(octet_length(bytes)), 0)::int AS bytes FROM "TaskFile" JOIN "Task" task ON task.id = "taskId"
+    WHERE "eventId" = ${eventId} AND sender = ${sender}`
+  const fits = checkEvidence(bytes, await tx.taskFile.count({ where: { taskId } }), sent?.bytes ?? 0)
+  if (!fits.ok) return fits
   await tx.taskFile.create({
-    data: { taskId, name: storable(nameByContent(name, bytes).slice(-100)), bytes, sender },
+    data: { taskId, name: evidenceName(name, bytes), bytes, sender },
     select: { id: true },
   })
   return accept(null)

@@ -1,0 +1,30 @@
+/** Something to tell about a task or a follow-up item. Its `mark` is kept with the work, so that nothing is said twice. */
+export type Reminder<Why extends string> = { readonly to: string; readonly why: Why; readonly mark: string }
+
+/** The marks of earlier reminders, with their times in milliseconds. */
+export type ToldAt = Readonly<Record<string, number>>
+
+/** Milliseconds after the owner was reminded until their superior is told. */
+const ESCALATE = 2 * 3_600_000
+
+type Chase<Why extends string> = {
+  /** What only the owner hears, such as that the deadline is near. */
+  readonly notes: readonly Reminder<Why>[]
+  /** What the owner has failed to do. */
+  readonly lapses: readonly Reminder<Why>[]
+  readonly superior: string | null
+}
+
+/** The reminders that have not been sent yet. The owner always hears of a lapse before their superior does. */
+export function chase<Why extends string>(
+  { notes, lapses, superior }: Chase<Why>,
+  toldAt: ToldAt,
+  now: Date,
+): Reminder<Why>[] {
+  const upwards = lapses.flatMap(({ to, why, mark }) =>
+    superior && superior !== to && now.getTime() - (toldAt[mark] ?? now.getTime()) >= ESCALATE
+      ? { to: superior, why, mark: `${mark} ${superior}` }
+      : [],
+  )
+  return [...notes, ...lapses, ...upwards].filter(({ mark }) => toldAt[mark] === undefined)
+}
