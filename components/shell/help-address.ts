@@ -30,6 +30,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/visits/**": "visits",
   "/duty/**": "duty",
   "/admin/audit/**": "undo",
+  "/admin/webhooks/**": "webhooks",
   "/admin/**": "settings",
   "/my-account": "settings",
   "/start": "start",

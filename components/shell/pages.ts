@@ -115,6 +115,7 @@ export const OFFICE_PAGES = {
   officeSettings: { ...ADMINISTERED, path: "/rooms/settings", officer: "SYSTEM_ADMINISTRATOR" },
   accounts: { ...ADMINISTERED, path: "/admin/accounts", officer: "SYSTEM_ADMINISTRATOR" },
   channels: { ...ADMINISTERED, path: "/admin/channels", officer: "SYSTEM_ADMINISTRATOR" },
+  webhooks: { ...ADMINISTERED, path: "/admin/webhooks", officer: "SYSTEM_ADMINISTRATOR" },
   signInRules: { ...ADMINISTERED, path: "/admin/sign-in", officer: "SECURITY_ADMINISTRATOR" },
   audit: { ...ADMINISTERED, path: "/admin/audit", officer: "AUDITOR" },
   myAccount: { entry: "settings", path: "/my-account", officer: "all" },

@@ -36,6 +36,7 @@ export const MANUAL_PAGES = [
   "rounds",
   "undo",
   "settings",
+  "webhooks",
 ] as const
 export type ManualPage = (typeof MANUAL_PAGES)[number]
 

@@ -12,13 +12,18 @@ import { NOUNS } from "@/lib/nouns/list"
 import type { MeetingNow, StateChange } from "@/lib/nouns/schema/meeting-state"
 import type { RunPress } from "@/lib/run-sheet/schema"
 import { takePresses } from "@/lib/run-sheet/store/press"
+import { recordWebhooks } from "@/lib/webhooks/store/record"
 import { timedMeeting } from "./queries"
 import type { ChangeStateAsk } from "./schema"
 
 /** Writes a state and tells every noun. */
 async function applyState(change: StateChange): Promise<Outcome<null>> {
-  const { tx, actor, event, meeting, after } = change
+  const { tx, actor, event, meeting, before, after, now } = change
   await writeState(tx, actor, { eventId: event.id, meetingId: meeting.id, title: meeting.title }, after)
+  if ((after.phase === "closed") !== (before.phase === "closed")) {
+    const kind = after.phase === "closed" ? "meeting.closed" : "meeting.reopened"
+    await recordWebhooks(tx, [{ kind, data: { eventId: event.id, meetingId: meeting.id } }], now)
+  }
   for (const noun of NOUNS) {
     const followed = await (await noun.meetingState?.())?.onStateChange?.(change)
     if (followed && !followed.ok) return followed

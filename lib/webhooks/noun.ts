@@ -1,5 +1,8 @@
 import type { Noun } from "@/lib/nouns/schema"
+import { webhookTables } from "./tables"
 
 export const webhooks = {
   name: "webhooks",
+  tables: webhookTables,
+  jobs: () => import("./store/jobs"),
 } satisfies Noun

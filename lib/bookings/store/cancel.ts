@@ -4,6 +4,7 @@ import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
 import type { Tx } from "@/lib/platform/db"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import type { RoomFacts } from "../rules/facts"
 import { endedAt } from "../rules/rule-text"
 import { wallPlus } from "../rules/wall"
@@ -49,6 +50,12 @@ export const cancelBooking = (
         subject: { kind: "booking", id: row.id, title: row.title },
         before: auditOf(row, slotOfRow(row), roomOf(row), settings.zone),
       })
+    const shortened = begun.map((row) => row.id)
+    await recordWebhooks(
+      tx,
+      [...bookingNews("booking.moved", shortened), ...bookingNews("booking.cancelled", ids)],
+      now,
+    )
     // One mail is enough for a whole series.
     const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
     if (ahead.length > 0) await notifyBooker(tx, actor, "cancelled", booking, roomOf(first), { now })

@@ -9,6 +9,7 @@ import { enqueueWith } from "@/lib/notices/store/outbox"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
+import { bookingNews, recordWebhooksWith } from "@/lib/webhooks/store/record"
 import { mayBook, mayDecide } from "../policy"
 import { officeAndRoom } from "../queries/room-facts"
 import { checkBookable } from "../rules/check-slot"
@@ -96,6 +97,7 @@ async function write(
       ),
       insertRows("AuditEntry", [await auditRow(actor, record)], HELD),
       enqueueWith(tentative ? await mailsToApprovers(tx, actor, booking, room) : [], now, HELD),
+      recordWebhooksWith(bookingNews("booking.created", [id]), now, HELD),
     ],
   })
   return result === "taken" ? accept({ id, status }) : result

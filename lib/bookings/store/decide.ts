@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import { mayDecide } from "../policy"
 import type { BookingRefusal, DecideBooking } from "../schema"
 import { dropClaims } from "./ledger"
@@ -48,6 +49,7 @@ export const decideBooking = (
         before: { status: row.status },
         after: { status, note: ask.note },
       })
+    await recordWebhooks(tx, bookingNews("booking.decided", ids), now)
     const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
     const topic = ask.approve ? "approved" : "declined"
     await notifyBooker(tx, actor, topic, booking, opened.value.room, { note: ask.note, now })

@@ -5,6 +5,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
 import { timeWords } from "@/lib/meetings/rules/summary"
 import { db, type Tx } from "@/lib/platform/db"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import { mayForce } from "../policy"
 import { standingHolds } from "../queries/standing"
 import { checkBookable } from "../rules/check-slot"
@@ -67,6 +68,7 @@ async function write(tx: Tx, actor: Actor, ask: ExtendBooking, now: Date): Promi
       displaced: hits.map((hit) => (hit.confidential ? "" : hit.title)),
     },
   })
+  await recordWebhooks(tx, bookingNews("booking.moved", [row.id]))
   return accept({ revision, to: slot.to, displaced: hits.length })
 }
 

@@ -3,6 +3,7 @@ import type { SystemActor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
 import { db } from "@/lib/platform/db"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import type { BookingRefusal } from "../schema"
 import { dropClaims } from "./ledger"
 import { notifyBooker } from "./notify"
@@ -48,6 +49,7 @@ export async function freeUnusedRooms(now: Date): Promise<number> {
         before: { status: row.status },
         after: { status: "FREED" },
       })
+      await recordWebhooks(tx, bookingNews("booking.cancelled", [id]), now)
       await notifyBooker(tx, SYSTEM, "released", { ...row, ...slotOfRow(row), revision }, room, { now })
       return accept(1)
     })

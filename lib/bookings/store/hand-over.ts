@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import { mayRewrite } from "../policy"
 import type { BookingRefusal } from "../schema"
 import { dropClaims } from "./ledger"
@@ -34,5 +35,6 @@ export async function handOverBooking(
     before: auditOf(row, slotOfRow(row), room, settings.zone),
     after: { note },
   })
+  await recordWebhooks(tx, bookingNews("booking.replaced", [bookingId]), now)
   return accept(row)
 }

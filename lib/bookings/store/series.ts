@@ -7,6 +7,7 @@ import { officeSettingsOf } from "@/lib/office/queries/settings"
 import type { OfficeSettings } from "@/lib/office/schema"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import { mayBook, mayDecide } from "../policy"
 import { seriesWorld } from "../queries/series-world"
 import { checkBookable } from "../rules/check-slot"
@@ -143,6 +144,8 @@ export async function writeSeries(
     subject: { kind: "series", id, title },
     after: { rule: ask.rule, room: room.title, startsLocal, bookings: rows.length, skipped, contested },
   })
+  const ids = rows.map((row) => row.id)
+  await recordWebhooks(tx, bookingNews("booking.created", ids), now)
   const waiting = rows.filter((row) => row.status === "REQUESTED")
   for (const row of oneForEachRoom(waiting))
     await notifyApprovers(

@@ -3,6 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
+import { bookingNews, recordWebhooks } from "@/lib/webhooks/store/record"
 import { mayRewrite } from "../policy"
 import { endedAt } from "../rules/rule-text"
 import { wallPlus } from "../rules/wall"
@@ -40,6 +41,7 @@ export const updateSeries = (
       data: { status: "CANCELLED", revision: { increment: 1 } },
     })
     await dropClaims(tx, ids)
+    await recordWebhooks(tx, bookingNews("booking.replaced", ids), now)
     // The person who booked stays responsible, even when somebody else changes the series.
     const owner = { bookedById: first.bookedById, bookedByName: first.bookedByName }
     const made = await writeSeries(tx, actor, { ...ask, people: people.value }, settings, now, owner)

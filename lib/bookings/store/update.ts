@@ -7,6 +7,7 @@ import { HELD, JUDGED, judgeAndTake, type NotTaken, takeTime } from "@/lib/ledge
 import { enqueueWith } from "@/lib/notices/store/outbox"
 import type { Tx } from "@/lib/platform/db"
 import { insertRows, updateRow } from "@/lib/platform/row-sql"
+import { bookingNews, recordWebhooksWith } from "@/lib/webhooks/store/record"
 import { mayDecide, mayRewrite } from "../policy"
 import { checkBookable } from "../rules/check-slot"
 import type { RoomFacts } from "../rules/facts"
@@ -131,6 +132,7 @@ async function write(
       ...(row.people.length + people.length > 0 ? peopleRows(row.id, people) : []),
       insertRows("AuditEntry", [await auditRow(actor, record)], HELD),
       enqueueWith(mails, now, HELD),
+      recordWebhooksWith(bookingNews("booking.moved", rebooked ? [row.id] : []), now, HELD),
     ],
   })
   return result === "taken" ? accept({ revision, status }) : result

@@ -13,6 +13,7 @@ import { isAway, standingOf } from "@/lib/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/presence/rules/scope"
 import type { DecisionFields } from "@/lib/presence/schema"
 import { lockPresence } from "@/lib/presence/store/say"
+import { recordWebhooks } from "@/lib/webhooks/store/record"
 import { leaveWords } from "../rules/leave-words"
 import { tellDecision } from "./tell-decision"
 
@@ -29,7 +30,7 @@ export const requestRow = (tx: Tx, id: string) =>
     where: { id, endedAt: null, decision: { not: null } },
     include: {
       meeting: { select: { title: true } },
-      participation: { select: { eventId: true, person: { select: { name: true, email: true } } } },
+      participation: { select: { eventId: true, personId: true, person: { select: { name: true, email: true } } } },
     },
   })
 type Request = NonNullable<Awaited<ReturnType<typeof requestRow>>>
@@ -87,6 +88,8 @@ export async function writeDecision(
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }
   await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)
+  const data = { eventId: event.id, personId: participation.personId, receiptId: row.id }
+  await recordWebhooks(tx, [{ kind: "leave.decided", data }], now)
   await writeAudit(tx, actor, {
     eventId: event.id,
     action: "presence.decide",

@@ -7,6 +7,7 @@ import { limitsOf } from "@/lib/kernel/channel-limits"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import { channelSettings } from "@/lib/kernel/channels"
 import { pick } from "@/lib/kernel/pick"
+import { nextTry } from "@/lib/kernel/retry"
 import { storable } from "@/lib/kernel/storable"
 import { baseUrl } from "@/lib/platform/base-url"
 import type { Mail, MailTransport, SendFailure } from "@/lib/platform/channels/sender"
@@ -14,7 +15,6 @@ import { failureOf } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { messageIdFor } from "@/lib/platform/mail"
 import { ownPageMark, withOwnPage } from "../rules/own-page"
-import { nextTry } from "../rules/retry"
 import type { MailPayload } from "../schema"
 import { mailPayload } from "../schema"
 import { channelDown, noteUnknownAnswer, PATIENCE } from "./outage"
@@ -42,7 +42,7 @@ async function putBack(rows: readonly TakenMessage[], nextTryAt: Date, reason?: 
 
 /**
  * Sends all due messages of a channel that its limits allow. Two processes never take the same row. A message whose fate is unknown
- * is repeated only where the other side recognises a repeat. Temporary failures are retried (rules/retry.ts); what fails goes on by
+ * is repeated only where the other side recognises a repeat. Temporary failures are retried (lib/kernel/retry.ts); what fails goes on by
  * the person's next channel. A channel that takes nothing ends the round, and costs no message one of its attempts.
  * Nothing leaves for somebody who has died since it was written. `clock` is read anew for every message, because a round can take long.
  */

@@ -3,6 +3,7 @@ import { raiseDraft } from "@/lib/events/store/draft"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { recordWebhooks } from "@/lib/webhooks/store/record"
 import type { AnswerRefusal } from "../rules/answer"
 import type { PresenceScope } from "../rules/scope"
 import type { AnswerFields } from "../schema"
@@ -47,6 +48,8 @@ export async function recordAbsence(
     data: { decision: "APPROVED", decidedById: actorId(actor), decidedByName, decidedAt: now },
   })
   await raiseDraft(tx, eventId)
+  const data = { eventId, personId: person.personId, receiptId: presenceId }
+  await recordWebhooks(tx, [{ kind: "leave.decided", data }], now)
   await writeAudit(tx, actor, {
     eventId,
     action: "presence.decide",

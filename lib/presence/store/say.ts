@@ -23,6 +23,7 @@ export async function lockPresence(tx: Tx, eventId: string, participationId: str
     select: {
       id: true,
       eventId: true,
+      personId: true,
       category: true,
       person: { select: { name: true } },
       event: { select: { kind: true, bodyId: true } },

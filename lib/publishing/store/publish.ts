@@ -3,7 +3,7 @@ import { mayRunEvent } from "@/lib/events/policy"
 import { type EventHead, isSmallMeeting } from "@/lib/events/schema"
 import { lockForDay } from "@/lib/events/store/lock"
 import { inviteByMail } from "@/lib/invitations/store/send"
-import { latestPublished } from "@/lib/itineraries/queries/versions"
+import { frozenPlan, latestPublished } from "@/lib/itineraries/queries/versions"
 import { changeWords, startsOf } from "@/lib/itineraries/rules/change-words"
 import { placeOf } from "@/lib/itineraries/rules/diff"
 import { decideStep } from "@/lib/itineraries/rules/flow"
@@ -21,6 +21,8 @@ import { dryRun } from "@/lib/notices/store/rounds"
 import type { ToldWords } from "@/lib/notices/store/tell-people"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { publishedNews } from "@/lib/webhooks/rules/published"
+import { recordWebhooks } from "@/lib/webhooks/store/record"
 import { datesLine, firstMeetingLines, nextEntry } from "../rules/first-mail"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockVersion } from "./lock"
@@ -96,6 +98,8 @@ export async function publish(
     parts.map(([id, part]) => [id, part.revised]),
     now,
   )
+  const plan = await frozenPlan(tx, event.id, versionId)
+  if (plan) await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {
     eventId: event.id,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
+import { nextTry } from "@/lib/kernel/retry"
 import { composeMail } from "@/lib/notices/rules/compose"
 import { ownPageMark } from "@/lib/notices/rules/own-page"
-import { nextTry } from "@/lib/notices/rules/retry"
 import { sumOf, tallyByGroup } from "@/lib/notices/rules/tally"
 import { wordsFor } from "@/lib/platform/messages"
 import { standingOf } from "@/lib/presence/rules/answer"

@@ -19,6 +19,7 @@ import { smallMeetingInputs } from "./inputs-small-meetings"
 import { startInputs } from "./inputs-start"
 import { veteranInputs } from "./inputs-veterans"
 import { visitInputs } from "./inputs-visits"
+import { webhookInputs } from "./inputs-webhooks"
 import type { Visitor } from "./world"
 
 /**
@@ -60,4 +61,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...commandInputs,
   ...coverageInputs,
   ...noticeInputs,
+  ...webhookInputs,
 }

@@ -1,0 +1,16 @@
+import { code, id, label, of } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+
+export const webhookTables = {
+  Webhook: localTable(
+    { id, url: code(), name: label() },
+    { belongsTo: "office", unique: [["url"]], internal: "kinds sealedSecret disabledAt gone createdAt" },
+  ),
+  WebhookDelivery: localTable(
+    { id, webhookId: of("Webhook") },
+    {
+      belongsTo: "office",
+      internal: "kind data createdAt attempts nextTryAt lockedUntil triedAt status fault sentAt failedAt",
+    },
+  ),
+}
