@@ -1,4 +1,4 @@
-import { type Board, type Party, remember, takeOut } from "./board"
+import { type Board, COST, type Party, remember, takeOut } from "./board"
 import { type Draw, fillFloors } from "./floors"
 import { pack } from "./pack"
 import { oneOf } from "./refill"
@@ -23,6 +23,11 @@ function barFloors(parties: readonly Party[], spread: Party, draw: Draw): void {
     freed = lose(party)
     party.barred[gained] = 0
   }
+  // Now and then another floor is given back. That saves none, but leads to allocations from which one can be saved.
+  if (draw() < 0.4) {
+    const party = oneOf(parties, draw) ?? spread
+    party.barred[oneOf(floorsOf(party, 1), draw) ?? 0] = 0
+  }
 }
 
 /**
@@ -31,13 +36,14 @@ function barFloors(parties: readonly Party[], spread: Party, draw: Draw): void {
  */
 export function squeeze(board: Board, patience: number, draw: Draw): void {
   const parties = [...new Set(board.guests.map(({ party }) => party))].filter((party) => party !== null)
+  let best = { leftOut: board.leftOut, cost: board.cost, restore: remember(board, board.guests) }
   for (let end = board.work + patience; board.work < end; ) {
     const spread = oneOf(
       parties.filter(({ onFloor }) => onFloor.filter((count) => count > 0).length > 1),
       draw,
     )
-    if (!spread) return
-    const { leftOut, cost } = board
+    if (!spread) break
+    const { leftOut, cost } = best
     const restore = remember(board, board.guests)
     barFloors(parties, spread, draw)
     for (const guest of board.guests)
@@ -45,8 +51,11 @@ export function squeeze(board: Board, patience: number, draw: Draw): void {
     fillFloors(board, board.waiting, board.floors, draw)
     pack(board, leftOut, 150 * board.guests.length, draw)
     for (const { barred } of parties) barred.fill(0)
-    if (board.leftOut < leftOut || (board.leftOut === leftOut && board.cost < cost)) end = board.work + patience
-    else restore()
+    if (board.leftOut < leftOut || (board.leftOut === leftOut && board.cost < cost)) {
+      if (board.leftOut < leftOut || board.cost < cost - COST.floor / 2) end = board.work + patience
+      best = { leftOut: board.leftOut, cost: board.cost, restore: remember(board, board.guests) }
+    } else if (board.leftOut > leftOut || board.cost > cost + COST.floor / 2) restore()
     board.work += 3 * board.guests.length
   }
+  best.restore()
 }
