@@ -11,7 +11,7 @@ import { meetingsOnDay } from "@/lib/meetings/rules/on-day"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
 import { NOUNS } from "@/lib/nouns/list"
 import type { CoverageColumn, Covered } from "@/lib/nouns/schema/coverage"
-import { findingStream } from "@/lib/readiness/queries/stream"
+import { snapshotForPage } from "@/lib/readiness/queries/stream"
 import type { EventSnapshot } from "@/lib/readiness/rules/registry"
 import { areaLeadsOf } from "@/lib/tasks/queries/tasks"
 import { maySeeCells, rightFor } from "./policy"
@@ -68,7 +68,7 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadFindings(actor)) return null
   const { event, membership } = access
-  const { snapshot } = await findingStream(event)
+  const snapshot = await snapshotForPage(event)
   const days = eventDays(event)
   const day = days.find(({ iso }) => iso === view.day) ?? null
   const columns = await readColumns(event, snapshot, day, when)

@@ -1,5 +1,6 @@
 import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/findings/rules/details"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
 import { dayAfter } from "@/lib/kernel/when/days"
 import type { LodgingPart, PeoplePart } from "./facts"
 import { billRows } from "./rules/bill"
@@ -9,8 +10,10 @@ import { roomNamer } from "./rules/words"
 
 type Part = LodgingPart & Pick<PeoplePart, "participants"> & EventPart & NowPart
 
-const situationIn = ({ lodging, participants, event, now }: Part): Situation =>
-  situationOf(lodging, participants, tonightOf(new Date(now * 60_000), event.zone))
+const situationIn = oncePer(
+  ({ lodging, participants, event, now }: Part): Situation =>
+    situationOf(lodging, participants, tonightOf(new Date(now * 60_000), event.zone)),
+)
 
 const namesOf = (lodgers: readonly Lodger[]): string[] => lodgers.map(({ person }) => person.name)
 const withLack = (part: Part, ...lacks: Lodger["lack"][]) =>

@@ -1,3 +1,4 @@
+import { listedAs } from "@/lib/meetings/rules/roster-index"
 import type { EventState } from "@/lib/nouns/schema/change"
 import { MATERIAL_STATES, type Material, type MaterialState, type MaterialVersion, type NumberedCopy } from "../schema"
 import { type Audience, audienceOf } from "./audience"
@@ -29,7 +30,9 @@ const usualReserve = (readers: number): number => Math.max(2, Math.ceil(readers 
 function holdingsOf({ form, copies, versions }: Material): Map<string, number> {
   if (form === "numbered")
     return new Map(copies.flatMap(({ holderId, version }) => (holderId ? [[holderId, version] as const] : [])))
-  return new Map(versions.flatMap(({ number, holderIds }) => holderIds.map((id) => [id, number] as const)))
+  const holdings = new Map<string, number>()
+  for (const { number, holderIds } of versions) for (const id of holderIds) holdings.set(id, number)
+  return holdings
 }
 
 /** A paper against the people of its event. Lists hold participation ids. */
@@ -49,8 +52,8 @@ export type Standing = Audience & {
 export function standingOf(material: Material, state: EventState): Standing {
   const { form, copies, version } = material
   const { listed, due } = audienceOf(material, state)
-  const onList = new Set(state.participants.map(({ id }) => id))
-  const holdings = new Map([...holdingsOf(material)].filter(([id]) => onList.has(id)))
+  const holdings = holdingsOf(material)
+  for (const id of holdings.keys()) if (!listedAs(state.participants, id)) holdings.delete(id)
   const reserve = form === "screen" ? 0 : (material.reserve ?? usualReserve(due.length))
   const isSharedOut = form !== "screen" && hasReached(material, form === "numbered" ? "printed" : "handedOut")
   const coming = new Set(due)
@@ -63,7 +66,7 @@ export function standingOf(material: Material, state: EventState): Standing {
     needed: form === "screen" ? 0 : due.length + reserve,
     holdings,
     lacking: isSharedOut ? due.filter((id) => !holdings.has(id)) : [],
-    outdated: [...holdings].filter(([id, own]) => own < version && !returned.has(id)).map(([id]) => id),
+    outdated: [...holdings.keys()].filter((id) => (holdings.get(id) ?? version) < version && !returned.has(id)),
     leftOver: listed.filter((id) => holdings.has(id) && !coming.has(id) && !handed.has(id)),
   }
 }

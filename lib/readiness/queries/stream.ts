@@ -3,7 +3,7 @@ import type { EventHead } from "@/lib/events/schema"
 import { coverAmong } from "@/lib/findings/rules/cover"
 import { findAll } from "@/lib/findings/rules/find"
 import type { Finding } from "@/lib/findings/schema"
-import { Recent } from "@/lib/kernel/recent"
+import { oncePer, Recent } from "@/lib/kernel/recent"
 import { chosenFor } from "@/lib/kernel/severity"
 import type { KnownPlan } from "@/lib/meetings/queries/known-plan"
 import { severitiesOf } from "@/lib/office/queries/settings"
@@ -17,12 +17,9 @@ import { snapshotOf } from "./snapshot"
 export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
-type Found = { readonly snapshot: EventSnapshot; readonly findings: readonly Finding[] }
-
-async function findIn(event: EventHead, tx?: Tx): Promise<Found> {
-  const snapshot = await snapshotOf(event, tx)
-  return { snapshot, findings: findAll(CHECKS, snapshot, chosenFor(snapshot.office, event.settings)) }
-}
+const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
+  findAll(CHECKS, snapshot, chosenFor(snapshot.office, snapshot.event.settings)),
+)
 
 /**
  * Identifies the state of an event and the office, for every change writes an audit entry. The event's newest alone is not
@@ -41,43 +38,43 @@ async function stateOf({ id: eventId, draftRevision }: EventHead): Promise<strin
  */
 const KEPT = 3
 const FRESH = 60_000
-const recent = new Recent<{ state: string; at: number; found: Promise<Found> }>(KEPT)
+const recent = new Recent<{ state: string; at: number; snapshot: Promise<EventSnapshot> }>(KEPT)
 
 /** For whoever has learnt that the findings a page showed were out of date. */
 export const forgetFindings = (eventId: string): void => recent.delete(eventId)
 
-/** Computed once per state of an event, not for every page that shows a number. */
-async function findOnce(event: EventHead): Promise<Found> {
+/** Read once per state of an event, not for every page that shows a number. */
+async function readOnce(event: EventHead): Promise<EventSnapshot> {
   const state = await stateOf(event)
   const now = clock.now().getTime()
   const last = recent.get(event.id)
-  if (last?.state === state && now - last.at < FRESH) return last.found
-  const found = findIn(event)
-  recent.set(event.id, { state, at: now, found })
-  found.catch(() => recent.delete(event.id))
-  return found
+  if (last?.state === state && now - last.at < FRESH) return last.snapshot
+  const snapshot = snapshotOf(event)
+  recent.set(event.id, { state, at: now, snapshot })
+  snapshot.catch(() => recent.delete(event.id))
+  return snapshot
 }
 
-const foundOnce = perRequest(() => new Map<string, Promise<Found>>())
+const readForRequest = perRequest(() => new Map<string, Promise<EventSnapshot>>())
 
-/** Cached for the request. */
-function findForPage(event: EventHead): Promise<Found> {
-  const known = foundOnce()
+/** What the checks read of an event, without running them. It is cached for the request. Callers check permissions. */
+export function snapshotForPage(event: EventHead): Promise<EventSnapshot> {
+  const known = readForRequest()
   const key = `${event.id} ${event.draftRevision}`
-  const found = known.get(key) ?? findOnce(event)
-  known.set(key, found)
-  return found
+  const snapshot = known.get(key) ?? readOnce(event)
+  known.set(key, snapshot)
+  return snapshot
 }
 
 /**
  * All findings of an event from all nouns, with the chosen severities and the waivers. Callers check permissions.
  */
 export async function findingStream(event: EventHead, tx?: Tx): Promise<FindingStream> {
-  const [{ snapshot, findings }, waivers] = await Promise.all([
-    tx ? findIn(event, tx) : findForPage(event),
+  const [snapshot, waivers] = await Promise.all([
+    tx ? snapshotOf(event, tx) : snapshotForPage(event),
     waiversInForce(event.id, tx ?? db()),
   ])
-  return { snapshot, findings: withWaivers(findings, waivers) }
+  return { snapshot, findings: withWaivers(findingsOf(snapshot), waivers) }
 }
 
 /**
