@@ -15,6 +15,8 @@ export async function register(): Promise<void> {
     sendAwayAs503()
     const { countAnswers } = await import("./lib/platform/metrics")
     countAnswers()
+    const { takeShortCut } = await import("./lib/platform/short-cut")
+    takeShortCut((await import("./lib/materials/store/picture")).pictureShortCut)
     const { collectWhenIdle } = await import("./lib/platform/idle-memory")
     collectWhenIdle()
     const { startJobs } = await import("./lib/jobs/store")

@@ -40,6 +40,42 @@ document.addEventListener("submit", async (event) => {
   showProblem(form, reply.refused ?? failed)
 })
 
+const shownPage = () => Number(document.querySelector("[data-shown]").textContent)
+const atPage = (address, number) => address.replace(/([?&]page=)\d+/, `$1${number}`)
+
+/** Turns to a page of a paper by asking for its picture alone. False when a note is concerned, which needs the whole page. */
+function turnTo(number) {
+  const paper = document.querySelector("img[data-pages]")
+  const { pages, noted } = paper.dataset
+  const note = document.querySelector("textarea[name=text]")
+  if (note.value !== "" || [number, shownPage()].some((each) => noted.split(",").includes(`${each}`))) return false
+  const address = `${location.pathname}?page=${number}`
+  // The whole page explains a paper that has closed.
+  paper.onerror = () => location.replace(address)
+  paper.src = atPage(paper.src, number)
+  paper.alt = paper.alt.replace(/\d+/, number)
+  paper.scrollIntoView()
+  document.querySelector("[data-shown]").textContent = number
+  for (const field of document.querySelectorAll("[name=page]")) field.value = number
+  for (const form of document.querySelectorAll("form[action]")) form.action = atPage(form.action, number)
+  for (const link of document.querySelectorAll("[data-turn]")) {
+    const to = number + Number(link.dataset.turn)
+    link.href = atPage(link.href, to)
+    link.classList.toggle("invisible", to < 1 || to > pages)
+  }
+  history.replaceState(null, "", address)
+  return true
+}
+
+document.addEventListener("click", (event) => {
+  const { turn } = event.target.dataset
+  if (turn && turnTo(shownPage() + Number(turn))) event.preventDefault()
+})
+document.addEventListener("submit", (event) => {
+  const form = event.target
+  if (form.dataset.goTo && turnTo(form.elements.page.valueAsNumber)) event.preventDefault()
+})
+
 // Characters of names that phones may lack. Added now, so that the rules of their font do not hold up the page.
 document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: rareFont }))
 

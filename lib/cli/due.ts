@@ -23,11 +23,11 @@ export const run = plainCommand(
     if (!period) throw new InputError("due_period", { given: asked.period })
     const { due, provisional, steps } = countPeriod(from, period)
     const t = wordsFor(locale, "office")
-    const told = steps.map((step) => ({ ...step, text: countStepText(t, step, locale) }))
+    const worded = steps.map((step) => ({ ...step, text: countStepText(t, step, locale) }))
     console.log(
       asked.json
-        ? JSON.stringify({ due, provisional, steps: told })
-        : [due, ...told.map(({ text }) => text)].join("\n"),
+        ? JSON.stringify({ due, provisional, steps: worded })
+        : [due, ...worded.map(({ text }) => text)].join("\n"),
     )
     return 0
   },

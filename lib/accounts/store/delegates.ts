@@ -2,6 +2,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED } from "@/lib/platform/db"
+import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
 
@@ -17,9 +18,23 @@ type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
   language: string
   lastOpenedAt: Date | null
   hasNews: boolean
+  nth: number
 }
 
 const OPENED_AGAIN_AFTER_MS = 60 * 60_000
+
+const linkRow = readTogether<string, LinkRow>(
+  (tx, hashes) => tx.$queryRaw`
+    ${PREPARED} SELECT ask.nth::int, link.id AS "linkId", link."participationId", link."seenVersion", link.language,
+      link."lastOpenedAt", place."eventId", person.name, EXISTS (
+        SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
+        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
+      ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
+    FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth) JOIN "PersonalLink" link ON link."tokenHash" = ask.hash
+    JOIN "Participation" place ON place.id = link."participationId"
+    JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
+    WHERE link."revokedAt" IS NULL AND e."archivedAt" IS NULL`,
+)
 
 /**
  * The delegate who belongs to a personal link; null for unknown and revoked tokens alike, and while the event is
@@ -28,17 +43,9 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
  */
 export async function delegateByToken(token: string, { polled = false } = {}): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
-  const [row] = await db().$queryRaw<LinkRow[]>`
-    ${PREPARED} SELECT link.id AS "linkId", link."participationId", link."seenVersion", link.language, link."lastOpenedAt",
-      place."eventId", person.name, EXISTS (
-        SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
-        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
-      ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
-    FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId"
-    JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
-    WHERE link."tokenHash" = ${linkTokenHash(token)} AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL`
+  const row = await linkRow(db(), linkTokenHash(token))
   if (!row) return null
-  const { lastOpenedAt, hasNews, language, ...delegate } = row
+  const { nth: _, lastOpenedAt, hasNews, language, ...delegate } = row
   const now = clock.now()
   // The office waits to hear who has seen a notice. Other visits are noted now and then.
   const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS

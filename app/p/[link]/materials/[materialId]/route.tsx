@@ -19,14 +19,15 @@ type AtPage = { link: string; words: OwnWords; paper: OwnPaper; page: number }
 
 function Turning({ link, words, paper: { id, pages }, page }: AtPage) {
   const t = wordsFor(words.locale, "materials")
-  const turn = (to: number, label: string) =>
-    to < 1 || to > pages ? (
-      <span className="flex-1" />
-    ) : (
-      <a href={pagePath(link, id, to)} className={`${BUTTON} flex-1`}>
-        {label}
-      </a>
-    )
+  const turn = (to: number, label: string) => (
+    <a
+      href={pagePath(link, id, to)}
+      data-turn={to - page}
+      className={`${BUTTON} flex-1 ${to < 1 || to > pages ? "invisible" : ""}`}
+    >
+      {label}
+    </a>
+  )
   return (
     <nav
       aria-label={t("reading.turning")}
@@ -34,7 +35,10 @@ function Turning({ link, words, paper: { id, pages }, page }: AtPage) {
     >
       {turn(page - 1, t("reading.previous"))}
       <span className="whitespace-nowrap px-2">
-        {page} / {pages}
+        <span data-shown aria-live="polite">
+          {page}
+        </span>{" "}
+        / {pages}
       </span>
       {turn(page + 1, t("reading.next"))}
     </nav>
@@ -92,7 +96,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
   const notes = await ownNotes(reader, paper.id)
   const own = notes.find((note) => note.version === paper.version && note.page === page)
   return htmlPage(
-    { title: `${paper.title} · ${t("reading.page", { page })}`, link, wide: true },
+    { title: paper.title, link, wide: true },
     <>
       {back}
       <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
@@ -112,13 +116,15 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
         <img
           src={`/p/${link}/materials/${paper.id}/picture?page=${page}`}
           alt={t("reading.picture", { page })}
+          data-pages={paper.pages}
+          data-noted={notes.flatMap((note) => (note.version === paper.version ? note.page : [])).join()}
           className="block min-h-[16rem] w-full border-line border-t bg-white"
         />
         <Turning {...at} />
       </div>
       <div className="flex flex-col gap-3 px-4 pt-3">
         <NoteForm {...at} text={own?.text ?? ""} />
-        <form className="flex items-center gap-2">
+        <form data-go-to className="flex items-center gap-2">
           <label className="flex flex-1 items-center justify-between gap-2">
             {t("reading.goTo")}
             <input

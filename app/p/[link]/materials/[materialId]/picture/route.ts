@@ -1,18 +1,12 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { pageFor } from "@/lib/materials/store/pages"
-import { clock } from "@/lib/platform/clock"
+import { pictureFor } from "@/lib/materials/store/picture"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ link: string; materialId: string }> }
 
-/** One page of a paper with its reader's watermark. Browsers do not keep it, so that access ends when the office says so. */
+/** One page of a paper with its reader's watermark. Most requests are answered before they come here (instrumentation.ts). */
 export const GET = route({}, async (request: Request, { params }: Context) => {
   const { link, materialId } = await params
-  const page = Number(new URL(request.url).searchParams.get("page") ?? 1)
-  const reader = await delegateByToken(link)
-  const picture = reader && (await pageFor(reader, { materialId, page }, clock.now()))
-  const caching = { "Cache-Control": "private, no-store" }
-  if (!picture?.ok) return new Response(null, { status: 404, headers: caching })
-  const headers = { ...caching, "Content-Type": "image/png", "Content-Length": String(picture.value.length) }
-  return new Response(new Uint8Array(picture.value), { headers })
+  const picture = await pictureFor(link, materialId, Number(new URL(request.url).searchParams.get("page") ?? 1))
+  if (!picture) return new Response(null, { status: 404, headers: { "Cache-Control": "private, no-store" } })
+  return new Response(new Uint8Array(picture.body), { headers: picture.headers })
 })
