@@ -5,6 +5,7 @@ import { WORLD } from "@/tests/support/actions/world"
 import { discoverActions, type FoundAction, filesWithServerActions } from "../../support/actions/discover"
 import { ACTION_INPUTS, type Trial } from "../../support/actions/inputs"
 import { FORM_INPUTS } from "../../support/actions/inputs-others"
+import { keepRows } from "../../support/actions/kept-world"
 import {
   ADMINISTRATOR,
   ENDED,
@@ -84,6 +85,11 @@ async function postForm(form: string, link: string, fields: unknown): Promise<st
   return answer.headers.get("location") ?? answer.status
 }
 
+let restoreWorld: () => Promise<unknown>
+beforeAll(async () => {
+  await makeWorld()
+  restoreWorld = await keepRows()
+})
 beforeEach(() => jar.clear())
 
 describe("every server action", () => {
@@ -109,37 +115,30 @@ describe("every server action", () => {
 describe("refused, and nothing is changed", () => {
   let before: Record<string, string>
   beforeAll(async () => {
-    await makeWorld()
     before = await fingerprint()
   })
 
-  describe("without a session", () => {
-    const open = [...guardedBy("session"), ...guardedBy("own")]
-    it.each(open.map((action) => [action.name, action]))("%s", async (_name, action) => {
-      expect(await outcomeOf(action, trialOf(action).input)).toBe("not_signed_in")
+  // One test for each action, because reading every table takes longer than all its refusals.
+  it.each([...guardedBy("session"), ...guardedBy("own")].map((action) => [action.name, action]))(
+    "%s, without a session, with one that has ended, and for visitors without the right",
+    async (_name, action) => {
+      const { input, guard = "session", allowedFor = [] } = trialOf(action)
+      expect(await outcomeOf(action, input), "no session").toBe("not_signed_in")
       jar.set(SESSION_COOKIE, "not-a-token")
-      expect(await outcomeOf(action, trialOf(action).input)).toBe("not_signed_in")
+      expect(await outcomeOf(action, input), "no token").toBe("not_signed_in")
+      for (const [why, userId] of Object.entries(ENDED)) {
+        if (why === "first_password" && guard === "own") continue
+        await signIn(userId)
+        expect(await outcomeOf(action, input), why).toBe("not_signed_in")
+      }
+      for (const visitor of guard === "session" ? (Object.keys(VISITORS) as Visitor[]) : []) {
+        if (allowedFor.includes(visitor)) continue
+        await signIn(VISITORS[visitor].id)
+        expect.soft(await outcomeOf(action, input), visitor).toMatch(/^(not_allowed|no_such_\w+)$/)
+      }
       expect(await fingerprint()).toEqual(before)
-    })
-  })
-
-  describe.each(Object.entries(ENDED))("with a session that is none: %s", (why, userId) => {
-    const open = [...guardedBy("session"), ...(why === "first_password" ? [] : guardedBy("own"))]
-    it.each(open.map((action) => [action.name, action]))("%s", async (_name, action) => {
-      await signIn(userId)
-      expect(await outcomeOf(action, trialOf(action).input)).toBe("not_signed_in")
-      expect(await fingerprint()).toEqual(before)
-    })
-  })
-
-  describe.each(Object.keys(VISITORS) as Visitor[])("for %s", (visitor) => {
-    const barred = guardedBy("session").filter((action) => !trialOf(action).allowedFor?.includes(visitor))
-    it.each(barred.map((action) => [action.name, action]))("%s", async (_name, action) => {
-      await signIn(VISITORS[visitor].id)
-      expect(await outcomeOf(action, trialOf(action).input)).toMatch(/^(not_allowed|no_such_\w+)$/)
-      expect(await fingerprint()).toEqual(before)
-    })
-  })
+    },
+  )
 
   describe("with a wrong token", () => {
     it.each(guardedBy("token").map((action) => [action.name, action]))("%s", async (_name, action) => {
@@ -178,7 +177,7 @@ function withZeros(input: unknown): { path: string; changed: unknown }[] {
 }
 
 describe("characters that cannot be stored are refused, and the field is named", () => {
-  beforeAll(makeWorld)
+  beforeAll(() => restoreWorld())
 
   it.each([...guardedBy("session"), ...guardedBy("own")].map((action) => [action.name, action]))(
     "%s",
@@ -202,7 +201,7 @@ describe("characters that cannot be stored are refused, and the field is named",
 })
 
 describe("allowed to an administrator or the delegate: so the inputs above are right", () => {
-  beforeEach(makeWorld)
+  beforeEach(() => restoreWorld())
 
   it.each(guardedBy("session").map((action) => [action.name, action]))("%s", async (_name, action) => {
     await signIn(ADMINISTRATOR)
