@@ -4,9 +4,7 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { timeOf } from "@/lib/kernel/zoned"
 import type { Voting } from "@/lib/votes/queries"
-import { postTitle, takesWriteIns } from "@/lib/votes/rules/sentences"
-import type { BoxCount } from "@/lib/votes/schema/count"
-import type { ElectionPost } from "@/lib/votes/schema/election"
+import type { BoxCount, Marks, SheetLayout } from "@/lib/votes/schema/count"
 
 /** A number of votes or ballots. */
 export const VotesField = (props: ComponentProps<typeof TextField>) => (
@@ -31,7 +29,13 @@ export function HeadCountField({ voting: { counts, now, roll } }: { voting: Voti
 }
 
 /** The fields of a count sheet in the order of its paper. `own`: what this typist typed before; nobody else's figures are shown. */
-export function SheetFields({ posts, own }: { posts: readonly ElectionPost[]; own: BoxCount | undefined }) {
+export function SheetFields({
+  layout: { posts, marks, longNames },
+  own,
+}: {
+  layout: SheetLayout
+  own: BoxCount | undefined
+}) {
   const t = useTranslations("votes")
   return (
     <>
@@ -40,9 +44,10 @@ export function SheetFields({ posts, own }: { posts: readonly ElectionPost[]; ow
       </FieldGroup>
       {posts.map((post, at) => {
         const typed = own?.posts[post.id]
+        const typedMarks = (name: string): Marks | undefined => typed?.candidates[name]
         return (
           <div key={post.id} className="flex flex-col gap-2 border-line border-t pt-3">
-            <FieldGroup legend={postTitle(post, t)} least={130}>
+            <FieldGroup legend={post.title} least={130}>
               {(["valid", "void"] as const).map((field) => (
                 <VotesField
                   key={field}
@@ -54,20 +59,20 @@ export function SheetFields({ posts, own }: { posts: readonly ElectionPost[]; ow
             </FieldGroup>
             {post.candidates.map((name, place) => (
               <div key={name} className="grid grid-cols-4 items-end gap-2">
-                <strong className="py-1.5">{name}</strong>
-                {(["for", "against", "abstain"] as const).map((field) => (
+                <strong className={longNames ? "col-span-4 break-words pt-1.5" : "py-1.5"}>{name}</strong>
+                {marks.map(([field, label]) => (
                   <VotesField
                     key={field}
                     name={`posts.${at}.candidates.${place}.${field}`}
-                    label={t(`field.${field}`)}
-                    hideLabel={place > 0}
-                    aria-label={`${name} ${t(`field.${field}`)}`}
-                    defaultValue={typed?.candidates[name]?.[field]}
+                    label={label}
+                    hideLabel={place > 0 && !longNames}
+                    aria-label={`${name} ${label}`}
+                    defaultValue={typedMarks(name)?.[field]}
                   />
                 ))}
               </div>
             ))}
-            {takesWriteIns(post) ? (
+            {post.writeIns ? (
               <TextAreaField
                 name={`posts.${at}.others`}
                 data-lines

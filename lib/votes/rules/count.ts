@@ -16,7 +16,7 @@ function postFaults({ id: box, returned }: BoxCount, post: Post, counted: PostCo
   if (valid + counted.void !== returned) fault("ballots_sum", valid + counted.void - returned)
   for (const name of post.candidates) if (!ownValue(candidates, name)) fault("candidate_missing", -valid, name)
   for (const [name, marks] of Object.entries(candidates)) {
-    const all = marks.for + marks.against + marks.abstain
+    const all = sumOf(Object.values(marks))
     if (!post.candidates.includes(name)) fault("candidate_unknown", all, name)
     else if (all !== valid) fault("candidate_sum", all - valid, name)
   }

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { normaliseDigits, normaliseName } from "@/lib/names/rules/normalise"
-import type { BallotCount, BoxCount, PostCount } from "../schema/count"
+import { type BallotCount, type BoxCount, MARKS, type Mark, type Marks, type PostCount } from "../schema/count"
 import type { ElectionPost, KeptElection, TypedSheet } from "../schema/election"
 import { boxIdsOf } from "./boxes"
 import { isConfirmedWithoutRules, marksOf, nextRoundOf, rulesOf } from "./candidates"
@@ -40,14 +40,14 @@ export function readTypedSheet(
   return fault ? refuse(faultRefusal(fault)) : accept(box)
 }
 
-type Field = { post: string; name: string; field: "returned" | "valid" | "void" | "for" | "against" | "abstain" }
+type Field = { post: string; name: string; field: "returned" | "valid" | "void" | Mark }
 
 function fieldsOf({ returned, posts }: BoxCount): Map<string, Field & { value: number }> {
   const all: (Field & { value: number })[] = [{ post: "", name: "", field: "returned", value: returned }]
   for (const [post, counted] of Object.entries(posts)) {
     for (const field of ["valid", "void"] as const) all.push({ post, name: "", field, value: counted[field] })
-    for (const [name, marks] of Object.entries(counted.candidates))
-      for (const field of ["for", "against", "abstain"] as const) all.push({ post, name, field, value: marks[field] })
+    for (const [name, marks] of Object.entries<Marks>(counted.candidates))
+      for (const field of MARKS) all.push({ post, name, field, value: marks[field] ?? 0 })
     for (const [name, value] of Object.entries(counted.others)) all.push({ post, name, field: "for", value })
   }
   return new Map(all.map((figure) => [JSON.stringify([figure.post, figure.name, figure.field]), figure]))
@@ -127,3 +127,38 @@ export function postsToFollow(election: KeptElection): ElectionPost[] {
 /** Two people type a box. Each may correct their own typing until the two agree. */
 export const mayTypeBox = ({ state, sheets }: ReturnType<typeof boxStates>[number], userId: string): boolean =>
   state !== "agreed" && sheets.filter(({ typistId }) => typistId !== userId).length < 2
+
+/** A user's typing of a box. Refuses no_such_entry, box_typed_twice when two others have typed it or the two agree, and as `readTypedSheet`. */
+export function readTyping(typed: TypedSheet, election: KeptElection, userId: string): Outcome<BoxCount> {
+  const box = boxStates(election).find(({ id }) => id === typed.boxId)
+  if (!box) return refuse({ code: "no_such_entry" })
+  return mayTypeBox(box, userId) ? readTypedSheet(typed, election) : refuse({ code: "box_typed_twice" })
+}
+
+/** The ballots found in each box, from a list in their order. Refuses no_such_entry, and returned_differs where a typed sheet says otherwise. */
+export function readReturned(
+  found: readonly number[],
+  { setup, sheets }: KeptElection,
+): Outcome<Record<string, number>> {
+  const boxes = boxIdsOf(setup)
+  if (boxes.length !== found.length) return refuse({ code: "no_such_entry" })
+  const returned = Object.fromEntries(boxes.map((box, at) => [box, found[at] ?? 0]))
+  const other = sheets.find(({ figures }) => figures.returned !== returned[figures.id])?.figures
+  return other
+    ? refuse({ code: "returned_differs", box: other.id, found: returned[other.id] ?? 0, counted: other.returned })
+    : accept(returned)
+}
+
+/** The count that can be confirmed. Refuses boxes_not_agreed, and its first fault. */
+export function soundCount(election: KeptElection): Outcome<ElectionCount> {
+  const counted = electionCount(election)
+  if (!counted) return refuse({ code: "boxes_not_agreed" })
+  const [fault] = counted.faults
+  return fault ? refuse(faultRefusal(fault)) : accept(counted)
+}
+
+/** How far a round has come whose ballots were issued. */
+export function countingStage(election: KeptElection): "void" | "counted" | "counting" | "voting" {
+  if (isVoid(election)) return "void"
+  return soundCount(election).ok ? "counted" : election.setup.returned ? "counting" : "voting"
+}

@@ -1,5 +1,5 @@
 import { reportTable } from "@/lib/documents/rules/report"
-import type { ReportBlock } from "@/lib/documents/schema/report"
+import type { ReportBlock, ReportPaper } from "@/lib/documents/schema/report"
 import { listed } from "@/lib/kernel/listed"
 import { spacedName } from "@/lib/names/rules/normalise"
 import type { KeptElection } from "../schema/election"
@@ -17,6 +17,18 @@ export const BALLOT_GROUNDS = {
   green: "#dff0df",
   white: "#ffffff",
 } as const
+
+/** The word across a paper of a round that is not in force. A ballot also has its colour, and nothing that tells it from another. */
+export function paperLook(
+  { state, colour }: KeptElection,
+  isBallot: boolean,
+  { t }: VoteWords,
+): Pick<ReportPaper, "mark" | "ground" | "withoutFoot"> {
+  const mark = state === "annulled" || state === "draft" ? t(`state.${state}`) : ""
+  if (!isBallot) return { mark }
+  return { mark: state === "draft" ? t("ballot.sample") : mark, ground: BALLOT_GROUNDS[colour], withoutFoot: true }
+}
+
 const BY_HAND = { handwritten: true }
 const blanks = (rows: number, columns: number): string[][] =>
   Array.from({ length: rows }, () => Array<string>(columns).fill(""))

@@ -38,10 +38,10 @@ export function papersOf(election: KeptElection): ElectionPaper[] {
 const aloud = (text: string): ReportBlock => ({ kind: "aloud", text })
 const plain = (text: string): ReportBlock => ({ kind: "text", text })
 
-/** A line for each chief teller, and with `all` for the other tellers and the counters too. */
-function signatures({ setup }: KeptElection, t: Say<"votes">, all = false): ReportBlock {
+/** A line for each chief teller, and with `all` for the other tellers and the counters too. Where nobody is named, one for each role. */
+export function signatures({ setup }: KeptElection, t: Say<"votes">, all = false): ReportBlock {
   const lines = (role: "chiefTellers" | "tellers" | "counters", names: readonly string[]) =>
-    names.map((name) => t("report.signs", { role, name }))
+    setup.chiefTellers.length === 0 ? [t(role)] : names.map((name) => t("report.signs", { role, name }))
   const others = setup.tellers.filter((name) => !setup.chiefTellers.includes(name))
   return {
     kind: "signatures",
@@ -115,10 +115,9 @@ export function resultTable(
   )
 }
 
-/** 计票结果报告单. */
-export function resultBlocks(election: KeptElection, counted: ElectionCount, words: VoteWords): ReportBlock[] {
-  const { t, locale } = words
-  const boxes = reportTable(
+/** The ballots of each box, and who typed its sheet. */
+export const typistsTable = (election: KeptElection, { t, locale }: VoteWords): ReportTable =>
+  reportTable(
     "",
     [
       [t("route.box"), 1],
@@ -134,10 +133,14 @@ export function resultBlocks(election: KeptElection, counted: ElectionCount, wor
       ),
     ]),
   )
+
+/** 计票结果报告单. */
+export function resultBlocks(election: KeptElection, counted: ElectionCount, words: VoteWords): ReportBlock[] {
+  const { t } = words
   return [
     plain(ballotsSentence(counted, t)),
     ...winningSentences(election, t).map(plain),
-    boxes,
+    typistsTable(election, words),
     ...counted.results.flatMap(({ post, result }) => [
       resultTable(counted, post, result, t),
       ...outcomeSentences(post, result, rulesOf(election), words).map(plain),

@@ -2,7 +2,7 @@ import type { Say } from "next-intl"
 import { majorityOf } from "@/lib/attendance/rules/quorum"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { PostResult } from "../schema/count"
+import type { PostResult, SheetLayout } from "../schema/count"
 import { type ElectionPost, type ElectionRules, type KeptElection, USUAL_RULES } from "../schema/election"
 import { electedTo, marksOf, nextRoundOf, placesOf, rulesOf } from "./candidates"
 import { sumOf } from "./count"
@@ -65,6 +65,12 @@ export function postTitle(post: ElectionPost, t: Say<"votes">): string {
 
 /** Whether a ballot has lines for write-ins (地方组织法 art. 28). A run-off is only between those who tied (art. 29). */
 export const takesWriteIns = ({ round }: ElectionPost): boolean => round !== "runOff"
+
+export const electionSheet = (posts: readonly ElectionPost[], t: Say<"votes">): SheetLayout => ({
+  posts: posts.map((post) => ({ ...post, title: postTitle(post, t), writeIns: takesWriteIns(post) })),
+  marks: (["for", "against", "abstain"] as const).map((mark) => [mark, t(`field.${mark}`)]),
+  longNames: false,
+})
 
 /** How a ballot is marked, and when it is void. It stands on the ballot and is read out. */
 export function markingSentences(election: KeptElection, t: Say<"votes">): string[] {

@@ -23,6 +23,19 @@ export function checkVote({ yes, no, abstain, notVoting }: VoteFigures, figures:
     : refuse({ code: "votes_not_present", sum, present, difference: Math.abs(sum - present) })
 }
 
+/** As many ballots are issued as members are in the room. Refuses issued_not_present, issued_exceeds_received. */
+export function checkIssue(
+  { issued, received }: { issued: number; received?: number },
+  { tally }: HeadFigures,
+): Outcome<null> {
+  const present = tally.inside
+  if (issued !== present)
+    return refuse({ code: "issued_not_present", issued, present, difference: Math.abs(issued - present) })
+  return received !== undefined && received < issued
+    ? refuse({ code: "issued_exceeds_received", issued, received })
+    : accept(null)
+}
+
 /** A vote is carried by its share of all members, not of those present (地方组织法 art. 25, 51). */
 export const isCarried = ({ yes, share }: VoteFigures, { due }: HeadTally): boolean => yes >= neededFor(share, due)
 

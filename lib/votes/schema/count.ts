@@ -16,6 +16,11 @@ const postCount = z.object({
 })
 export type PostCount = z.output<typeof postCount>
 
+/** The marks of one line of a count sheet. Only a rating has `partly`, for 基本满意. */
+export type Marks = PostCount["candidates"][string] & { partly?: number }
+export const MARKS = ["for", "partly", "against", "abstain"] as const
+export type Mark = (typeof MARKS)[number]
+
 /** 计票单 of one box. Also CountSheet.figures: only add to it. */
 export const boxCount = z.object({ id: label, returned: voteCount, posts: z.record(z.string().max(100), postCount) })
 export type BoxCount = z.output<typeof boxCount>
@@ -77,3 +82,10 @@ export type CountFault = {
 
 /** `open`: seats that are not filled, those of a tie among them. */
 export type PostResult = { id: string; elected: string[]; tied: string[]; open: number; votes: Record<string, number> }
+
+/** What a count sheet asks for, in the order of its paper. `longNames`: each stands on a line of its own, above its marks. */
+export type SheetLayout = {
+  readonly posts: readonly { id: string; title: string; candidates: readonly string[]; writeIns: boolean }[]
+  readonly marks: readonly (readonly [mark: Mark, label: string])[]
+  readonly longNames: boolean
+}

@@ -13,14 +13,13 @@ import { orderOptions } from "@/lib/people/rules/name-order"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayTypeSheets } from "../policy"
 import { electionsIn, electionsOf } from "../queries"
-import { boxIdsOf } from "../rules/boxes"
 import { electedTo, freeColour, heldBeside, rulesOf, sameBody } from "../rules/candidates"
-import { faultRefusal, sumOf } from "../rules/count"
-import { boxStates, electionCount, mayTypeBox, postsToFollow, readTypedSheet } from "../rules/double-entry"
+import { sumOf } from "../rules/count"
+import { postsToFollow, readReturned, readTyping, soundCount } from "../rules/double-entry"
 import { notInRoom, peopleCalled, proposeTellers } from "../rules/eligibility"
 import { rehearsedRounds } from "../rules/rehearsal"
 import { nextTitle } from "../rules/sentences"
-import { mayVote } from "../rules/vote"
+import { checkIssue, mayVote } from "../rules/vote"
 import {
   type annulElectionAsk,
   type boxAsk,
@@ -121,11 +120,8 @@ export const issueBallots = electionStep<z.output<typeof issueAsk>>(
     const { id, setup } = open.election
     const absent = notInRoom(setup.tellers, open.roll, counted.figures)
     if (absent.length > 0) return refuse({ code: "tellers_not_present", names: enumerated(absent) })
-    const present = counted.figures.tally.inside
-    if (issued !== present)
-      return refuse({ code: "issued_not_present", issued, present, difference: Math.abs(issued - present) })
-    if (received !== undefined && received < issued)
-      return refuse({ code: "issued_exceeds_received", issued, received })
+    const sound = checkIssue({ issued, received }, counted.figures)
+    if (!sound.ok) return sound
     await open.tx.election.update({ where: { id }, data: { headCountId: counted.id, setup: { ...setup, received } } })
     return accept({ count: issued })
   },
@@ -137,19 +133,11 @@ export const issueBallots = electionStep<z.output<typeof issueAsk>>(
  */
 export const returnBallots = electionStep<z.output<typeof returnAsk>>(
   { action: "election.return", from: ["issued"] },
-  async ({ tx, election: { id, setup, sheets } }, ask) => {
-    const boxes = boxIdsOf(setup)
-    if (boxes.length !== ask.returned.length) return refuse({ code: "no_such_entry" })
-    const returned = Object.fromEntries(boxes.map((box, at) => [box, ask.returned[at] ?? 0]))
-    const other = sheets.find(({ figures }) => figures.returned !== returned[figures.id])?.figures
-    if (other)
-      return refuse({
-        code: "returned_differs",
-        box: other.id,
-        found: returned[other.id] ?? 0,
-        counted: other.returned,
-      })
-    await tx.election.update({ where: { id }, data: { setup: { ...setup, returned } } })
+  async ({ tx, election }, ask) => {
+    const returned = readReturned(ask.returned, election)
+    if (!returned.ok) return returned
+    const setup = { ...election.setup, returned: returned.value }
+    await tx.election.update({ where: { id: election.id }, data: { setup } })
     return accept({ count: sumOf(ask.returned) })
   },
 )
@@ -162,10 +150,7 @@ export const typeSheet = electionStep<TypedSheet>(
   { action: "election.type", from: ["issued"], may: mayTypeSheets },
   async ({ tx, election }, ask, actor) => {
     const key = { electionId: election.id, boxId: ask.boxId, typistId: actorId(actor) }
-    const box = boxStates(election).find(({ id }) => id === ask.boxId)
-    if (!box) return refuse({ code: "no_such_entry" })
-    if (!mayTypeBox(box, key.typistId)) return refuse({ code: "box_typed_twice" })
-    const read = readTypedSheet(ask, election)
+    const read = readTyping(ask, election, key.typistId)
     if (!read.ok) return read
     const figures = read.value
     await tx.countSheet.upsert({
@@ -190,13 +175,11 @@ export const recountBox = electionStep<z.output<typeof boxAsk>>(
 export const announceElection = electionStep(
   { action: "election.announce", from: ["issued"], to: "announced" },
   async ({ tx, election, roll }, _ask, _actor, now) => {
-    const counted = electionCount(election)
-    if (!counted) return refuse({ code: "boxes_not_agreed" })
-    const [fault] = counted.faults
-    if (fault) return refuse(faultRefusal(fault))
+    const counted = soundCount(election)
+    if (!counted.ok) return counted
     const setup = { ...election.setup, rules: rulesOf(election), rehearsed: now.getTime() < roll.startsAt || undefined }
     await tx.election.update({ where: { id: election.id }, data: { setup } })
-    return accept({ names: counted.results.flatMap(({ post, result }) => electedTo(post, result)) })
+    return accept({ names: counted.value.results.flatMap(({ post, result }) => electedTo(post, result)) })
   },
 )
 

@@ -11,7 +11,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Voting, votingFor } from "../queries"
 import { electionCount } from "../rules/double-entry"
-import { BALLOT_GROUNDS, ballotBlocks, listBlocks, routeBlocks, sheetBlocks } from "../rules/papers"
+import { ballotBlocks, listBlocks, paperLook, routeBlocks, sheetBlocks } from "../rules/papers"
 import {
   announcementBlocks,
   headCountBlocks,
@@ -74,15 +74,11 @@ function electionPaper(voting: Voting, id: string, paper: ElectionPaper, words: 
   const { t } = words
   const election = voting.elections.find((candidate) => candidate.id === id)
   if (!election || !papersOf(election).includes(paper)) return null
-  const { state, colour } = election
-  const content = {
+  return {
     title: `${roundTitle(election, words)} · ${t(`paper.${paper}`)}`,
-    mark: state === "annulled" || state === "draft" ? t(`state.${state}`) : "",
     blocks: electionBlocks(election, paper, voting, words),
+    ...paperLook(election, paper === "ballot", words),
   }
-  if (paper !== "ballot") return content
-  const mark = state === "draft" ? t("ballot.sample") : content.mark
-  return { ...content, mark, ground: BALLOT_GROUNDS[colour], withoutFoot: true }
 }
 
 /** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */

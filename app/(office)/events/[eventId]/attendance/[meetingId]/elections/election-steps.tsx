@@ -1,18 +1,18 @@
 import { useTranslations } from "next-intl"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
-import { FieldGroup, namedOptions } from "@/components/ui/field-group"
-import { HeadCountField, VotesField } from "@/components/votes/count-fields"
+import { SelectField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
 import { ElectionFields } from "@/components/votes/election-fields"
 import type { PersonToPick } from "@/components/votes/names-field"
+import { AnnulDialog, IssueDialog, ReturnDialog } from "@/components/votes/round-dialogs"
 import type { DoorIndex, Roll } from "@/lib/attendance/schema/register"
 import type { UserActor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { oncePer } from "@/lib/kernel/recent"
 import type { Voting } from "@/lib/votes/queries"
-import { blockTitle, boxIdsOf } from "@/lib/votes/rules/boxes"
+import { blockTitle } from "@/lib/votes/rules/boxes"
 import { freeColour, heldBeside, rulesOf } from "@/lib/votes/rules/candidates"
-import { isVoid, postsToFollow } from "@/lib/votes/rules/double-entry"
+import { postsToFollow } from "@/lib/votes/rules/double-entry"
 import { rehearsedRounds } from "@/lib/votes/rules/rehearsal"
 import { type KeptElection, type OneElection, USUAL_RULES } from "@/lib/votes/schema/election"
 import {
@@ -73,20 +73,15 @@ export function ElectionForm({ voting, election }: { voting: Voting; election?: 
 export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: boolean }) {
   const t = useTranslations("votes")
   const { voting, election } = props
-  const { state, setup } = election
+  const { state } = election
   const ask = askOf(props)
   const annul = (
-    <FormDialog
-      tone={isVoid(election) ? "primary" : "plain"}
-      label={t("annul")}
-      about={election.title}
-      lead={t(state === "announced" ? "rehearsal.lead" : "annulLead")}
-      submit={t("annul")}
+    <AnnulDialog
+      election={election}
+      ask={ask}
       action={annulElectionAction}
-      fixed={ask}
-    >
-      <TextField name="reason" label={t("reason")} required minLength={2} maxLength={200} />
-    </FormDialog>
+      lead={t(state === "announced" ? "rehearsal.lead" : "annulLead")}
+    />
   )
   if (state === "announced" || state === "annulled") {
     const follow =
@@ -119,39 +114,10 @@ export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: bool
         <ActionButton tone="primary" label={t("step.approve")} action={approveElectionAction} input={ask} />
       ) : null}
       {state === "approved" && sound ? (
-        <FormDialog
-          tone="primary"
-          label={t("step.issue")}
-          lead={t("step.issueLead")}
-          submit={t("step.issue")}
-          action={issueBallotsAction}
-          fixed={ask}
-        >
-          <HeadCountField voting={voting} />
-          <VotesField name="received" label={t("field.received")} required={false} />
-          <VotesField name="issued" label={t("field.issued")} />
-        </FormDialog>
+        <IssueDialog voting={voting} ask={ask} action={issueBallotsAction} lead={t("step.issueLead")} />
       ) : null}
       {state === "issued" && !sound ? (
-        <FormDialog
-          tone={setup.returned ? "plain" : "primary"}
-          label={t("step.return")}
-          lead={t("step.returnLead")}
-          submit={t("form.save")}
-          action={returnBallotsAction}
-          fixed={ask}
-        >
-          <FieldGroup>
-            {boxIdsOf(setup).map((box, at) => (
-              <VotesField
-                key={box}
-                name={`returned.${at}`}
-                label={t("box", { box })}
-                defaultValue={setup.returned?.[box]}
-              />
-            ))}
-          </FieldGroup>
-        </FormDialog>
+        <ReturnDialog election={election} ask={ask} action={returnBallotsAction} />
       ) : null}
       {state === "issued" && sound ? (
         <FormDialog
