@@ -112,6 +112,7 @@ export const OFFICE_PAGES = {
   veteranRoll: { entry: "veterans", path: "/veterans", office: true },
   veteranRounds: { entry: "veterans", path: "/veterans/rounds", office: true },
   veteranWishes: { entry: "veterans", path: "/veterans/wishes", office: true },
+  deputyRecord: { entry: "suggestions", path: "/deputy-record", office: true },
   officeSettings: { ...ADMINISTERED, path: "/rooms/settings", officer: "SYSTEM_ADMINISTRATOR" },
   accounts: { ...ADMINISTERED, path: "/admin/accounts", officer: "SYSTEM_ADMINISTRATOR" },
   channels: { ...ADMINISTERED, path: "/admin/channels", officer: "SYSTEM_ADMINISTRATOR" },

@@ -9,6 +9,7 @@ import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/accounts/store/delegates"
 import { meetingsCameTo } from "@/lib/attendance/queries/own"
 import { carsInUse } from "@/lib/cars/queries/own"
+import { isDeputy } from "@/lib/deputy-record/queries/deputies"
 import { isSmallMeeting, isVisit } from "@/lib/events/schema"
 import { changesSince, ownPart } from "@/lib/itineraries/queries/own"
 import { publishedKinds } from "@/lib/itineraries/queries/published-hall"
@@ -138,6 +139,9 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       <PersonLines label={t("lines.later")} lines={lines.later} />
       <DayList {...{ words, link, zone, now, days, views, leave, stateOf, cameTo }} asks={version !== null} />
       {inbox.length > 0 ? <Inbox words={words} link={link} items={inbox} zone={zone} /> : null}
+      {(await isDeputy({ participations: { some: { id: delegate.participationId } } })) ? (
+        <PageLink href={`/p/${link}/record`}>{wordsFor(words.locale, "deputyRecord")("own.title")}</PageLink>
+      ) : null}
       {hasCars && event.kind !== "office" ? carsLink : null}
       <p className="mt-[1.6em] mb-0 px-4 text-center text-[0.85em] text-ink-2">{t("private")}</p>
       <p className="no-print m-0 px-4 text-center text-[0.85em]">

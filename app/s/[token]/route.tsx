@@ -1,5 +1,6 @@
 import { crashPage, gonePage, htmlPage } from "@/app/p/[link]/document"
 import { carsInUse } from "@/lib/cars/queries/own"
+import { isDeputy } from "@/lib/deputy-record/queries/deputies"
 import { eventsOfLink, standingLinkByToken } from "@/lib/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/events/schema"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -56,6 +57,11 @@ async function standingPage(token: string): Promise<Response> {
       ) : null}
       {await ownCarCards(token, link, locale)}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
+      {link.personId && (await isDeputy({ id: link.personId })) ? (
+        <a href={`/s/${token}/record`} className={`${CARD} font-semibold text-blue`}>
+          {wordsFor(locale, "deputyRecord")("own.title")}
+        </a>
+      ) : null}
       {hasCars ? (
         <a href={`/s/${token}/cars`} className={`${CARD} font-semibold text-blue`}>
           {wordsFor(locale, "cars")("own.title")}

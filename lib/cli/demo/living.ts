@@ -13,11 +13,13 @@ import { cars } from "./parts/cars"
 import { comingSession } from "./parts/coming-session"
 import { committeeMeetings } from "./parts/committee-meetings"
 import { sessionCosts } from "./parts/costs"
+import { deputyRecords } from "./parts/deputy-records"
 import { directory } from "./parts/directory"
 import { lastSession } from "./parts/last-session"
 import { lodging } from "./parts/lodging"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
+import { projects } from "./parts/projects"
 import { sessionPapers } from "./parts/session-papers"
 import { thisWeek } from "./parts/this-week"
 import { veterans } from "./parts/veterans"
@@ -40,6 +42,8 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   busesAndMeals,
   sessionCosts,
   visits,
+  projects,
+  deputyRecords,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

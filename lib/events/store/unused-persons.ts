@@ -16,4 +16,5 @@ export const unusedPersons = (tx: Tx, personIds: readonly string[]): Promise<{ i
       AND NOT EXISTS (SELECT 1 FROM "BookingPerson" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "Occupancy" WHERE "subjectKind" = 'PERSON' AND "subjectId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "EnteredAttendance" WHERE "personId" = person.id)
+      AND NOT EXISTS (SELECT 1 FROM "DeputyEntry" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "AbsenceDecision" WHERE "personId" = person.id)`

@@ -41,6 +41,10 @@ export async function dueToErase(now: Date): Promise<Due> {
         ) FROM "Participation" place WHERE "eventId" = ${OFFICE_ID}
       UNION ALL SELECT "personId", ${today}::date FROM "Driver" WHERE NOT retired
       UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "CarRider" JOIN "CarRequest" ON id = "requestId"
+      -- A deputy's record is kept for good, and would go with the person.
+      UNION ALL SELECT "personId", ${today}::date FROM "BodyMember" JOIN "Body" body ON body.id = "bodyId"
+        WHERE body.kind = 'congress' AND category = 'DEPUTY'
+      UNION ALL SELECT "personId", day::date FROM "DeputyEntry"
       UNION ALL SELECT "personId", date::date FROM "EnteredAttendance"
       UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "AbsenceDecision"
     ), kept AS (SELECT "personId", max(day) + make_interval(months => ${eraseMonths}) AS until FROM uses GROUP BY 1)

@@ -14,6 +14,7 @@ import { must } from "@/lib/cli/demo/must"
 import { bodyIdOf } from "@/lib/cli/demo/office"
 import { type DemoAccess, demoUsers } from "@/lib/cli/demo-data"
 import { costsFor } from "@/lib/costs/queries/costs"
+import { waitingDeputies } from "@/lib/deputy-record/queries/waiting"
 import { bodyLines } from "@/lib/directory/queries/body-pages"
 import { unitsPage } from "@/lib/directory/queries/units"
 import { directoryView } from "@/lib/directory/schema/asks"
@@ -35,6 +36,8 @@ import { mealsFor } from "@/lib/meals/queries/meals"
 import { noticeBoard } from "@/lib/notices/queries/notices"
 import { clock, followClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { pollsWhere } from "@/lib/polls/queries/polls"
+import { projectsOf } from "@/lib/polls/queries/projects"
 import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
 import { meetingLines } from "@/lib/small-meetings/queries/list"
 import { myTasks } from "@/lib/tasks/queries/tasks"
@@ -89,6 +92,8 @@ test("the office's pages have something to show", async () => {
     closures: await closuresFor(actor, from, to),
     units: (await unitsPage(actor, directoryView.parse({})))?.rows.filter(({ shortName }) => shortName !== ""),
     attendance: across?.meetings,
+    records: await waitingDeputies(actor),
+    projects: (await projectsOf(await pollsWhere({}))).filter(({ followUp }) => followUp),
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
     statements: (await statementsFor(actor, {}, now))?.statements,
     cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,

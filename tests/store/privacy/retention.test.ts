@@ -157,3 +157,16 @@ it("who has left the last list is announced first, and then leaves its published
   expect((await keepByRule(day("2030-02-02"))).people).toBe(1)
   expect(await tablesWith("赵四")).toEqual([])
 })
+
+it("a former deputy stays, because their record would go with them", async () => {
+  await set({ eraseMonths: 1 })
+  await db().$executeRaw`UPDATE "OfficeSettings" SET settings = jsonb_set(settings, '{eraseSince}', '"2027-01-01"')`
+  const { id: personId } = await db().person.findFirstOrThrow({ where: { name: "王伟" } })
+  await db().body.create({
+    data: { name: "县人大", kind: "congress", members: { create: { personId, untilDay: "2027-02-01" } } },
+  })
+  await db().participation.deleteMany()
+  await db().person.updateMany({ data: { unlistedAt: day("2027-02-01") } })
+  const { due } = await dueToErase(day("2040-01-01"))
+  expect([due.length, due.includes(personId)]).toEqual([4, false])
+})

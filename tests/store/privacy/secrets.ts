@@ -96,6 +96,26 @@ export async function eventWithSecrets() {
     data: { eventId, meetingId, headCountId, title: "选举", colour: "pink", state: "issued", setup, sheets },
   })
 
+  const pollSetup = { items: [{ title: "修路" }] }
+  const pollFigures = {
+    ...figures,
+    posts: { 票决: { valid: 3, candidates: { "1. 修路": { for: typed, against: 0, abstain: 0 } } } },
+  }
+  const pollSheets = { create: { ...sheets.create, figures: pollFigures } }
+  const poll = await db().poll.create({
+    data: {
+      eventId,
+      meetingId,
+      headCountId,
+      kind: "projects",
+      title: "票决",
+      colour: "blue",
+      state: "issued",
+      setup: pollSetup,
+      sheets: pollSheets,
+    },
+  })
+
   const leave = { what: "leave", who: idOf("王伟"), scope: "event", approvedBy: "主任" }
   const { changeId } = accepted(await confirm(asked({ ...leave, reason: SECRETS.lateReason.text })))
 
@@ -139,6 +159,8 @@ export async function eventWithSecrets() {
     data: { name: "常委会", kind: "standing", members, keepers, events: { connect: { id: eventId } } },
   })
   const holder = await db().participation.findUniqueOrThrow({ where: { id: idOf("张三") }, select: { personId: true } })
+  const deputies = { create: [{ personId }, holder] }
+  await db().body.create({ data: { name: "县人大", kind: "congress", members: deputies, keepers } })
   accepted(await issueStandingLink(organiser, holder, later(0)))
   const [standing] = await standingLinksFor(organiser, holder)
   const veteran = { address: SECRETS.homeAddress.text, health: SECRETS.healthRemark.text }
@@ -167,6 +189,7 @@ export async function eventWithSecrets() {
     params: { ...ids, planId: session.planId, fileId: entry?.id ?? "" },
     incidentId,
     electionId: election.id,
+    pollId: poll.id,
   }
 }
 export type EventWithSecrets = Awaited<ReturnType<typeof eventWithSecrets>>

@@ -58,6 +58,30 @@ export const dayInputs: Record<string, Trial> = {
   annulElectionAction: unpublished({ ...election, reason }),
   followElectionAction: unpublished(election),
 
+  savePollAction: unpublished({
+    ...meeting,
+    electionId: null,
+    kind: "projects",
+    title: "票决",
+    colour: "pink",
+    lines: "修路",
+  }),
+  approvePollAction: unpublished(election),
+  deletePollAction: unpublished(election),
+  issuePollBallotsAction: unpublished({ ...election, issued: 3 }),
+  returnPollBallotsAction: unpublished({ ...election, returned: [3] }),
+  typePollSheetAction: unpublished({ ...election, boxId: "1", returned: 3, posts: [] }, ["checker"]),
+  recountPollBoxAction: unpublished({ ...election, boxId: "1" }),
+  announcePollAction: unpublished(election),
+  annulPollAction: unpublished({ ...election, reason }),
+  followPollAction: unpublished(election),
+  followProjectsAction: unpublished({
+    ...election,
+    supervisorId: WORLD.memberId,
+    deadline: "2098-12-31",
+    projects: [],
+  }),
+
   importRecordsAction: {
     input: { eventId, file: new File(["姓名,日期,会议,到会\n人员甲,2025-03-01,视察,出席"], "考勤.csv") },
   },

@@ -5,6 +5,7 @@ import { carInputs } from "./inputs-cars"
 import { commandInputs } from "./inputs-command"
 import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
+import { deputyRecordInputs } from "./inputs-deputy-record"
 import { directoryInputs } from "./inputs-directory"
 import { lodgingInputs } from "./inputs-lodging"
 import { materialInputs } from "./inputs-materials"
@@ -43,6 +44,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...accountInputs,
   ...peopleInputs,
   ...carInputs,
+  ...deputyRecordInputs,
   ...directoryInputs,
   ...lodgingInputs,
   ...veteranInputs,

@@ -8,6 +8,7 @@ import { bigHall } from "@/tests/support/paper-plan"
 import { sessionPlan } from "@/tests/support/paper-session"
 import { asOwner } from "../database"
 import { makeCarsWorld } from "./cars-world"
+import { makeDeputyRecordWorld } from "./deputy-record-world"
 import { makeDirectoryWorld } from "./directory-world"
 import { makeRoomsWorld } from "./rooms-world"
 import { makeVeteransWorld } from "./veterans-world"
@@ -275,6 +276,7 @@ export async function makeWorld(): Promise<void> {
   await makePaperwork()
   await makeLinks()
   await makeDirectoryWorld(ORGANISER)
+  await makeDeputyRecordWorld(ORGANISER)
   await makeCarsWorld()
   await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })

@@ -21,6 +21,7 @@ import { electChairpersons } from "../steps/election"
 import { lateLeave, powerCut } from "../steps/mishaps"
 import { draftPaper, issuePaper } from "../steps/official-paper"
 import { shareOutDuty, writePlans } from "../steps/precautions"
+import { chooseProjects } from "../steps/projects"
 import { approveLeave, enterReceipts } from "../steps/receipts"
 import { beginSitting, callSteps, carryMotion, closeSitting } from "../steps/sitting"
 import { finishDueTasks } from "../steps/tasks"
@@ -90,6 +91,7 @@ export async function lastSession(office: DemoOffice): Promise<void> {
   await closeSitting(office, await beginSitting(office, await meetingId("2")))
   const last = await beginSitting(office, closing, deputies.slice(120, 121))
   await electChairpersons(office, last)
+  await chooseProjects(office, last)
   await carryMotion(office, last, "关于政府工作报告的决议")
   await closeSitting(office, last)
 }

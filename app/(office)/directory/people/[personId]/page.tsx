@@ -9,6 +9,8 @@ import { Panel } from "@/components/ui/panel"
 import { personAttendance } from "@/lib/absence-rules/queries/across"
 import { seriesIn, seriesTable } from "@/lib/absence-rules/rules/series"
 import { recordTable } from "@/lib/absence-rules/rules/words"
+import { keepsRecordOf } from "@/lib/deputy-record/queries/deputies"
+import { recordPath } from "@/lib/deputy-record/schema/record"
 import { personPage } from "@/lib/directory/queries/person"
 import { directoryView } from "@/lib/directory/schema/asks"
 import { recordLookAtPhone } from "@/lib/directory/store/people"
@@ -45,6 +47,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   if (maskPhones && details.phone !== "") await recordLookAtPhone(actor, personId, details.name, now)
   const year = yearIn(asked.year, dayOf(now, zone))
   const records = await personAttendance(actor, personId, year, now)
+  const recordLabel = (await keepsRecordOf(actor, personId)) && (await getTranslations("deputyRecord"))("ofPerson")
   const t = await getTranslations("directory")
   const people = await getTranslations("people")
   const absences = wordsFor(await currentLocale(), "absenceRules")
@@ -73,6 +76,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
         actions={
           <>
             <LinkButton href="/directory">{t("back")}</LinkButton>
+            {recordLabel ? <LinkButton href={recordPath(personId, Number(year))}>{recordLabel}</LinkButton> : null}
             {edit}
             {person.mayMerge && person.events.total === 0 ? <ErasePersonDialog personId={personId} /> : null}
           </>

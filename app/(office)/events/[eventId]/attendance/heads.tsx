@@ -99,6 +99,7 @@ export function RegisterHead({
           ["calls", `${base}/calls`, true],
           ["votes", `${base}/votes`, mayReadPresence(actor)],
           ["elections", `${base}/elections`, mayReadPresence(actor)],
+          ["polls", `${base}/polls`, mayReadPresence(actor)],
           ["reconcile", `${base}/reconcile`, mayReadPresence(actor)],
         ]}
       />

@@ -8,7 +8,7 @@ import { clock } from "@/lib/platform/clock"
 import { mayReadPresence } from "@/lib/presence/policy"
 import { RegisterHead } from "../heads"
 
-type Props = { actor: UserActor; ask: MeetingInEvent; here: "votes" | "elections" }
+type Props = { actor: UserActor; ask: MeetingInEvent; here: "votes" | "elections" | "polls" }
 
 /** Tells a clerk of the event why votes and elections are closed to them. For everybody else the page does not exist. */
 export async function VotingClosed({ actor, ask, here }: Props) {

@@ -1,0 +1,99 @@
+import { useLocale, useTranslations } from "next-intl"
+import { paperAddress } from "@/components/documents/paper-address"
+import { FileLink } from "@/components/ui/file-link"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { Counting, RoundBadges } from "@/components/votes/counting"
+import { mayKeepRegister } from "@/lib/attendance/policy"
+import type { ReportTable } from "@/lib/documents/schema/report"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { itemTable, paperName, papersOfPoll, pollResultTable } from "@/lib/polls/rules/papers"
+import { pollResult } from "@/lib/polls/rules/result"
+import { outcomeSentences, pollSheet, pollTitle, ruleSentence } from "@/lib/polls/rules/sentences"
+import { faultRefusal } from "@/lib/votes/rules/count"
+import { countingStage, electionCount } from "@/lib/votes/rules/double-entry"
+import { ballotsSentence } from "@/lib/votes/rules/sentences"
+import { recountPollBoxAction, typePollSheetAction } from "./actions"
+import { ChosenProjects } from "./chosen-projects"
+import { askOfPoll, type PollProps, PollSteps } from "./poll-steps"
+
+const Lines = ({ label, table }: { label: string; table: ReportTable }) => (
+  <PlainTable
+    label={label}
+    columns={table.columns.slice(1).map(({ header }) => header)}
+    rows={table.rows.map(([number, title, ...rest]) => ({
+      key: String(number),
+      cells: [`${number}. ${title}`, ...rest],
+    }))}
+  />
+)
+
+/** One round of a poll, from its list to its result. */
+export function PollPanel(props: PollProps) {
+  const { actor, polling, poll } = props
+  const t = useTranslations("polls")
+  const votes = useTranslations("votes")
+  const refusals = useTranslations("refusals")
+  const words = { t, votes: { t: votes, locale: useLocale() } }
+  const { id, state } = poll
+  const title = pollTitle(poll, t)
+  const mayKeep = mayKeepRegister(actor, polling.membership)
+  const result = state === "annulled" ? null : pollResult(poll)
+  const [fault] = state === "issued" ? (electionCount(poll)?.faults.map(faultRefusal) ?? []) : []
+  const stage = state === "issued" ? countingStage(poll) : state
+  const next =
+    stage === "announced" || stage === "annulled"
+      ? ""
+      : stage === "draft" || stage === "counted"
+        ? t(`next.${stage}`)
+        : votes(`next.${stage}`)
+  return (
+    <Panel
+      padded
+      title={title}
+      aside={<RoundBadges election={poll} state={state === "approved" ? t("approved") : votes(`state.${state}`)} />}
+      actions={mayKeep ? <PollSteps {...props} /> : null}
+    >
+      <div className="flex flex-col gap-3">
+        {state === "annulled" ? <Callout>{votes("annulledFor", { reason: poll.annulledFor })}</Callout> : null}
+        {next ? <p className="m-0 text-blue">{next}</p> : null}
+        <p className="m-0">{ruleSentence(poll, result, t)}</p>
+        <Counting
+          election={poll}
+          ask={askOfPoll(poll)}
+          userId={actor.id}
+          mayRecount={mayKeep}
+          layout={pollSheet(poll, words)}
+          actions={{ type: typePollSheetAction, recount: recountPollBoxAction }}
+        />
+        {fault ? <Callout tone="seal" title={messageOfData(refusals, fault.code, fault)} /> : null}
+        {result ? (
+          <>
+            <p className="m-0">{`${ballotsSentence(result.counted, votes)} ${t("validBallots", { valid: result.valid, spoilt: result.spoilt })}`}</p>
+            <Lines label={title} table={pollResultTable(poll, result, words)} />
+            {outcomeSentences(poll, result, words).map((text) => (
+              <p key={text} className="m-0 font-serif text-[19px]">
+                {text}
+              </p>
+            ))}
+          </>
+        ) : (
+          <Lines label={title} table={itemTable(poll, words)} />
+        )}
+        <ChosenProjects {...props} />
+        <div className="flex flex-wrap items-center gap-2">
+          <span className="text-ink-2">{votes("papers")}</span>
+          {papersOfPoll(poll).map((paper) => (
+            <FileLink
+              key={paper}
+              size="sm"
+              href={paperAddress(poll.eventId, "polls", { paper, meeting: poll.meetingId, id })}
+            >
+              {paper === "ballot" && state === "draft" ? votes("ballot.sample") : paperName(poll, paper, words)}
+            </FileLink>
+          ))}
+        </div>
+      </div>
+    </Panel>
+  )
+}

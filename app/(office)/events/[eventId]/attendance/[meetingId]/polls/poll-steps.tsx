@@ -1,0 +1,72 @@
+import { useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { AnnulDialog, IssueDialog, ReturnDialog } from "@/components/votes/round-dialogs"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Polling } from "@/lib/polls/queries/page"
+import { pollResult, termsToFollow } from "@/lib/polls/rules/result"
+import type { KeptPoll } from "@/lib/polls/schema/poll"
+import type { OneElection } from "@/lib/votes/schema/election"
+import {
+  announcePollAction,
+  annulPollAction,
+  approvePollAction,
+  deletePollAction,
+  followPollAction,
+  issuePollBallotsAction,
+  returnPollBallotsAction,
+} from "./actions"
+import { PollForm } from "./poll-form"
+
+export type PollProps = { actor: UserActor; polling: Polling; poll: KeptPoll }
+export const askOfPoll = ({ eventId, meetingId, id }: KeptPoll): OneElection => ({ eventId, meetingId, electionId: id })
+
+/** The next step of a poll, and what else can be done in its state. */
+export function PollSteps({ polling, poll }: PollProps) {
+  const t = useTranslations("polls")
+  const votes = useTranslations("votes")
+  const { state } = poll
+  const ask = askOfPoll(poll)
+  if (state === "draft" || state === "approved")
+    return (
+      <>
+        {state === "draft" ? (
+          <ActionButton tone="primary" label={t("step.approve")} action={approvePollAction} input={ask} />
+        ) : (
+          <IssueDialog voting={polling} ask={ask} action={issuePollBallotsAction} lead={t("step.issueLead")} />
+        )}
+        <PollForm polling={polling} kind={poll.kind} poll={poll} />
+        <FormDialog
+          label={t("step.delete")}
+          about={poll.title}
+          lead={t("step.deleteLead")}
+          submit={t("step.delete")}
+          action={deletePollAction}
+          fixed={ask}
+        />
+      </>
+    )
+  const counting = pollResult(poll) ? (
+    <FormDialog
+      tone="primary"
+      label={t("step.announce")}
+      lead={t("step.announceLead")}
+      submit={t("step.announce")}
+      action={announcePollAction}
+      fixed={ask}
+    />
+  ) : (
+    <ReturnDialog election={poll} ask={ask} action={returnPollBallotsAction} />
+  )
+  const annulLead = state === "announced" && poll.kind === "projects" ? t("step.annulLead") : votes("annulLead")
+  return (
+    <>
+      {state === "issued" ? counting : null}
+      {termsToFollow(poll) && !poll.followedIn ? (
+        <ActionButton label={votes("step.follow")} action={followPollAction} input={ask} />
+      ) : null}
+      {state === "annulled" ? null : (
+        <AnnulDialog election={poll} ask={ask} action={annulPollAction} lead={annulLead} />
+      )}
+    </>
+  )
+}

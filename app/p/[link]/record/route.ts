@@ -1,0 +1,24 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { personOfDelegate } from "@/lib/cars/queries/own"
+import { route } from "@/lib/platform/route"
+import { crashPage, gonePage } from "../document"
+import type { LinkContext } from "../sub-page"
+import { type RecordReader, recordPage } from "./record-page"
+import { RECORD_DOOR, takeRecordForm } from "./take-form"
+
+async function readerOf({ params }: LinkContext): Promise<RecordReader | null> {
+  const { link } = await params
+  const delegate = await delegateByToken(link)
+  return delegate && { deputy: { ...delegate, personId: await personOfDelegate(delegate) }, home: `/p/${link}` }
+}
+
+/** The record of whoever has this personal link. */
+export const GET = route({}, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? recordPage(reader, request).catch(crashPage) : gonePage()
+})
+
+export const POST = route(RECORD_DOOR, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? takeRecordForm(reader, request) : gonePage()
+})

@@ -1,0 +1,24 @@
+import type { Say } from "next-intl"
+import type { Deputy, RecordLine } from "../schema/record"
+
+export type RecordWords = Say<"deputyRecord">
+
+export function lineTitle({ title, remark }: RecordLine, t: RecordWords): string {
+  const named = title || t("otherMeeting")
+  return remark ? t("withRemark", { title: named, remark }) : named
+}
+
+/** A whole line, as a deputy points to it. */
+export const lineText = (line: RecordLine, t: RecordWords): string =>
+  `${line.day} ${t(`figure.${line.figure}`)} ${lineTitle(line, t)}`
+
+/** When a mandate began or ended, if that was in this year; else "". */
+export function mandateText({ fromDay, untilDay }: Deputy, year: number, t: RecordWords): string {
+  const isInYear = (day: string | null): day is string => day?.startsWith(String(year)) ?? false
+  return [
+    isInYear(fromDay) && t("mandate.from", { day: fromDay }),
+    isInYear(untilDay) && t("mandate.until", { day: untilDay }),
+  ]
+    .filter(Boolean)
+    .join(" ")
+}
