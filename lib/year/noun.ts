@@ -1,5 +1,9 @@
 import type { Noun } from "@/lib/nouns/schema"
+import { yearTables } from "./tables"
 
 export const year = {
   name: "year",
+  tables: yearTables,
+  waiting: () => import("./queries/waiting"),
+  search: () => import("./queries/search"),
 } satisfies Noun

@@ -5,13 +5,15 @@ import { z } from "zod"
 import { PageHead } from "@/components/ui/page-head"
 import { idInput } from "@/lib/events/schema"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { mayHoldMeetings } from "@/lib/small-meetings/policy"
 import { formChoices } from "@/lib/small-meetings/queries/choices"
 import { formStart } from "@/lib/small-meetings/queries/start"
+import { startOfLine } from "@/lib/year/queries/meeting-form"
 import { MeetingForm } from "../_form/meeting-form"
 
 const someId = idInput.optional().catch(undefined)
-const startsFrom = z.object({ body: someId, after: someId, booking: someId })
+const startsFrom = z.object({ body: someId, after: someId, booking: someId, line: someId })
 
 export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("smallMeetings"))("new") }
@@ -22,7 +24,7 @@ export default async function NewMeetingPage({ searchParams }: { searchParams: P
   if (!mayHoldMeetings(actor)) notFound()
   const asked = startsFrom.parse(await searchParams)
   const [start, choices, t] = await Promise.all([
-    formStart(actor, asked),
+    asked.line ? startOfLine(actor, asked.line, clock.now()) : formStart(actor, asked),
     formChoices(actor),
     getTranslations("smallMeetings"),
   ])
