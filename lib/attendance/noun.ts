@@ -18,4 +18,5 @@ export const attendance = {
   },
   meetingState: () => import("./store/meeting-state"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -21,4 +21,5 @@ export const buses = {
   onChange: () => import("./store/on-change"),
   coverage: () => import("./store/coverage"),
   handbook: () => import("./queries/handbook"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -10,4 +10,5 @@ export const costs = {
   checks: [costChecks],
   facts: { ...costFacts, installation: () => import("./queries/quotas") },
   mendPages: { costs: { area: "logistics" } },
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -16,4 +16,5 @@ export const documents = {
     print: { path: ({ meetingId }) => `print?meeting=${meetingId}`, area: "cards" },
     papers: { path: ({ meetingId }) => withChoice("print", "meeting", meetingId) },
   },
+  archive: () => import("./store/archive"),
 } satisfies Noun

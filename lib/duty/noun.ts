@@ -15,4 +15,5 @@ export const duty = {
   waiting: () => import("./queries/waiting"),
   personLines: () => import("./store/person-lines"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -13,4 +13,5 @@ export const incidents = {
   mendPages: { incidents: { area: "security" } },
   meetingState: () => import("./store/meeting-state"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -14,4 +14,5 @@ export const letters = {
   mendPages: { letters: { path: ({ subject }) => withChoice("notices/letters", "letter", subject) } },
   jobs: () => import("./store/jobs"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

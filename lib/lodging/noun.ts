@@ -16,4 +16,5 @@ export const lodging = {
   onChange: () => import("./store/on-change"),
   coverage: () => import("./store/coverage"),
   handbook: () => import("./queries/handbook"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -18,4 +18,5 @@ export const materials = {
   onChange: () => import("./store/on-change"),
   coverage: () => import("./store/coverage"),
   jobs: () => import("./store/jobs"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

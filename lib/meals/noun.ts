@@ -17,4 +17,5 @@ export const meals = {
   onChange: () => import("./store/on-change"),
   coverage: () => import("./store/coverage"),
   handbook: () => import("./queries/handbook"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

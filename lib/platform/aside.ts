@@ -5,7 +5,7 @@ import { type Unreadable, UnreadableRecord } from "@/lib/kernel/frozen"
 import { fairTurns } from "./aside/fair-turns"
 import type { Tasks } from "./aside/tasks"
 import { Undone } from "./aside/undone"
-import { asker } from "./asker"
+import { asker, asking } from "./asker"
 import { log, reasonOf } from "./log"
 import { productRoot } from "./root"
 
@@ -118,4 +118,14 @@ export function runAside<I extends unknown[], O>(
   const [[name, task] = []] = Object.entries(work)
   if (!name || !task) throw new Error(`nothing of ${module} to run aside`)
   return async (...input) => (isServer() ? ((await run({ module, name, input }, writes)) as O) : task(...input))
+}
+
+/**
+ * Lets the web server answer while `work` goes on, also when the user leaves. A failure is logged as `<name>_failed`. Elsewhere it
+ * waits for the work, and throws what that throws.
+ */
+export async function afterAnswering(name: string, work: () => Promise<unknown>): Promise<void> {
+  if (!isServer()) return void (await work())
+  const { user = "", address = "" } = asker() ?? {}
+  asking({ user, address }, work).catch((error: unknown) => log.error(`${name}_failed`, { reason: reasonOf(error) }))
 }

@@ -2,6 +2,7 @@ import path from "node:path"
 import { type CompileDocArgs, NodeCompiler } from "@myriaddreamin/typst-ts-node-compiler"
 import { officeFamilies, printFontFiles } from "./fonts"
 import { joinPdfs } from "./join-pdf"
+import { isPdfAWanted } from "./pdf/archival"
 import { compactSvg } from "./picture"
 import { productRoot } from "./root"
 
@@ -42,11 +43,25 @@ export const renderPdf = (template: string, data: unknown, options: PdfOptions):
 export const renderParts = (parts: readonly DocumentPart[], { tags }: PdfOptions): Buffer =>
   // Rendered directly to bytes: a document object in JavaScript would hold tens of megabytes until the next garbage
   // collection.
-  compiled(parts, (typst, args) => typst.pdf(args, { pdfTags: tags }))
+  compiled(parts, (typst, args) => (isPdfAWanted() && archival(typst, args)) || typst.pdf(args, { pdfTags: tags }))
 
-/** One PDF without tags of the pieces of a long document, which are rendered one after another in the memory that one needs. */
+/** Null when the standard forbids something in the document, such as a character that no font has. */
+function archival(typst: NodeCompiler, args: CompileDocArgs): Buffer | null {
+  try {
+    return typst.pdf(args, { pdfTags: false, pdfStandard: "a-2b" })
+  } catch {
+    return null
+  }
+}
+
+/** One PDF without tags of the pieces of a long document, which are rendered one after another in the memory that one needs. PDF/A cannot be joined. */
 export const renderInPieces = (template: string, pieces: readonly unknown[]): Buffer =>
-  joinPdfs(pieces.map((data) => renderPdf(template, data, { tags: false })))
+  isPdfAWanted()
+    ? renderParts(
+        pieces.map((data) => ({ template, data })),
+        { tags: false },
+      )
+    : joinPdfs(pieces.map((data) => renderPdf(template, data, { tags: false })))
 
 /** Renders a template of one page as SVG, with text as shapes. */
 export const renderSvg = (template: string, data: unknown): string =>

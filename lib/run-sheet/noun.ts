@@ -14,4 +14,5 @@ export const runSheet = {
   meetingState: () => import("./store/meeting-state"),
   personLines: () => import("./queries/person-lines"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -18,4 +18,5 @@ export const tasks = {
   meetingState: () => import("./queries/meeting-state"),
   personLines: () => import("./queries/person-lines"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

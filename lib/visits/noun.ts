@@ -14,4 +14,5 @@ export const visits = {
   // The first page of its event leads to the visit.
   mendPages: { visit: { area: "logistics", path: () => "" } },
   personLines: () => import("./queries/person-lines"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

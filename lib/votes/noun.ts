@@ -10,4 +10,5 @@ export const votes = {
   meetingState: () => import("./store/meeting-state"),
   personLines: () => import("./store/person-lines"),
   onChange: () => import("./store/on-change"),
+  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -5,13 +5,14 @@ import { asking } from "@/lib/platform/asker"
 import type { Mail, MailTransport } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { log, reasonOf } from "@/lib/platform/log"
+import { isPdfAWanted } from "@/lib/platform/pdf/archival"
 import { type LetterPaper, paperFormat } from "../schema/paper"
 
 /** Hundreds open one letter within minutes: it is set once. By the fingerprint of what stands on it. */
 const rendered = new Recent<Promise<Buffer>>(4)
 
 export function pdfOfLetter(paper: LetterPaper): Promise<Buffer> {
-  const key = fingerprint(JSON.stringify(paper))
+  const key = fingerprint(JSON.stringify([paper, isPdfAWanted()]))
   // Not in the name of the first reader, who may leave.
   const pdf =
     rendered.get(key) ??

@@ -33,7 +33,7 @@ export const PAPER_KINDS = [
 ] as const
 export type PaperKind = (typeof PAPER_KINDS)[number]
 
-/** The event is a session, a small meeting or a visit, and the actor may change it. `locale` is the office's language. */
+/** The event is a session, a small meeting or a visit, which the actor runs. Files are made in the office's language, and the page asks in the reader's. */
 export type ArchiveAsk = EventAccess & { readonly actor: UserActor; readonly now: Date; readonly locale: Locale }
 
 export type ArchiveFile = { readonly bytes: Buffer; readonly fileName: string }
@@ -57,6 +57,8 @@ export type ArchivePaper = {
    * and `note` says where it is kept.
    */
   readonly file: (() => Promise<Outcome<ArchiveFile>>) | null
+  /** 密级, or 内部. */
+  readonly secrecy?: string
   /** 备注. */
   readonly note?: string
 }

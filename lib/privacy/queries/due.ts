@@ -1,3 +1,4 @@
+import { unarchivedEvents } from "@/lib/archive/queries/list"
 import { OFFICE_ID } from "@/lib/events/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
@@ -14,18 +15,21 @@ type Due = {
   readonly due: readonly string[]
   /** How many will be due within the days of the announcement, including those who are. */
   readonly announced: number
+  /** Those whom the rule would reach but spares, because an event that lists them has no archive yet, and the oldest such event. */
+  readonly spared?: { readonly count: number; readonly event: { readonly id: string; readonly title: string } }
 }
 
 /**
  * People whose last event, membership of a body, duty for the office, booking, appointment or record of attendance ended longer ago than the office keeps them. For somebody
- * on no list the day on which that was noticed counts as their last event. Nobody with an account. None before the rule has been
+ * on no list the day on which that was noticed counts as their last event. Nobody with an account, and nobody whose
+ * name belongs in an archive that is still to be made. None before the rule has been
  * announced for ANNOUNCED_DAYS.
  */
 export async function dueToErase(now: Date): Promise<Due> {
   const { eraseMonths, eraseSince, zone } = await officeSettingsOf()
   if (eraseMonths === 0 || eraseSince === "") return { due: [], announced: 0 }
   const today = dayOf(now, zone)
-  const rows = await db().$queryRaw<{ personId: string; isDue: boolean }[]>`
+  const reached = await db().$queryRaw<{ personId: string; isDue: boolean }[]>`
     WITH uses AS (
       SELECT "personId", "endsOn"::date AS day FROM "Participation" JOIN "Event" event ON event.id = "eventId"
       UNION ALL SELECT id, (coalesce("unlistedAt", ${now}) AT TIME ZONE ${zone})::date FROM "Person" person
@@ -52,16 +56,27 @@ export async function dueToErase(now: Date): Promise<Due> {
     WHERE until < ${today}::date + ${ANNOUNCED_DAYS}::int
       AND NOT EXISTS (SELECT 1 FROM "User" account WHERE account."personId" = kept."personId")
     ORDER BY until, "personId"`
+  const unarchived = reached.length > 0 ? await unarchivedEvents(today) : []
+  const places = await db().$queryRaw<{ personId: string; eventId: string }[]>`
+    SELECT "personId", "eventId" FROM "Participation" WHERE "eventId" = ANY(${unarchived.map(({ id }) => id)})
+      AND "personId" = ANY(${reached.map(({ personId }) => personId)}) AND category NOT IN ('STAFF', 'PRESS')`
+  const spared = new Set(places.map(({ personId }) => personId))
+  const event = unarchived.find(({ id }) => places.some(({ eventId }) => eventId === id))
+  const rows = reached.filter(({ personId }) => !spared.has(personId))
   const begun = dayAfter(eraseSince, ANNOUNCED_DAYS) <= today
-  return { due: rows.flatMap(({ personId, isDue }) => (begun && isDue ? personId : [])), announced: rows.length }
+  return {
+    due: rows.flatMap(({ personId, isDue }) => (begun && isDue ? personId : [])),
+    announced: rows.length,
+    ...(event && { spared: { count: spared.size, event } }),
+  }
 }
 
-const counted = new Recent<number>(1)
+const counted = new Recent<Omit<Due, "due">>(1)
 
-/** `announced` of `dueToErase`, for the mark on every page of an administrator. It looks at everybody, so it is counted once a minute. */
-export async function announcedToErase(now: Date): Promise<number> {
+/** `announced` and `spared` of `dueToErase`, for the mark on every page of an administrator. It looks at everybody, so it is counted once a minute. */
+export async function announcedToErase(now: Date): Promise<Omit<Due, "due">> {
   const { eraseMonths, eraseSince } = await officeSettingsOf()
-  if (eraseMonths === 0) return 0
+  if (eraseMonths === 0) return { announced: 0 }
   const key = `${eraseMonths} ${eraseSince} ${toMinutes(now)}`
-  return counted.get(key) ?? counted.set(key, (await dueToErase(now)).announced)
+  return counted.get(key) ?? counted.set(key, await dueToErase(now))
 }

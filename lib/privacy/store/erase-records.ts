@@ -16,8 +16,13 @@ const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 
 const isSearched = ({ holds }: NamedColumn): boolean => holds === "prose" || holds === "contact" || holds === "personal"
 
-/** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. */
-export async function eraseFromRecords(tx: Tx, eventIds: readonly string[], who: Erased): Promise<void> {
+/** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. `byRule` spares what is kept for good. */
+export async function eraseFromRecords(
+  tx: Tx,
+  eventIds: readonly string[],
+  who: Erased,
+  { byRule = false } = {},
+): Promise<void> {
   await eraseAsSubstitute(tx, eventIds, who)
   const links = [...who.ids].map((id) => `link:${id}`)
   await tx.$executeRaw`UPDATE "Presence" SET "saidByName" = ${who.pseudonym} WHERE "saidById" = ANY(${links})`
@@ -25,7 +30,8 @@ export async function eraseFromRecords(tx: Tx, eventIds: readonly string[], who:
     WHERE "participationId" = ANY(${[...who.ids]}) AND "byId" = ANY(${links})`
   for (const [name, table] of Object.entries<Tables[string]>(TABLES)) {
     const columns = columnsOf(table).filter(isSearched)
-    if (columns.length > 0 && !table.notSearched) await eraseFromTexts(tx, eventIds, who, name, columns)
+    if (columns.length > 0 && !table.notSearched && !(byRule && table.keptForGood))
+      await eraseFromTexts(tx, eventIds, who, name, columns)
   }
 }
 

@@ -1,3 +1,4 @@
+import { sealArchives } from "@/lib/archive/store/archive"
 import { writeAudit } from "@/lib/audit/store"
 import { answersFor, personFor } from "@/lib/directory/queries/person"
 import { forgetUnusedUnit } from "@/lib/directory/store/unused"
@@ -27,7 +28,7 @@ const SHORTEST_DETAIL = 6
 /**
  * Erases a person in every event: their data, seats, answers, links and appointments go. Published versions, releases and what is
  * known of prints name a pseudonym instead, and the audit log keeps what happened without the values. Returns the files and
- * prints that are outside and have to be destroyed by hand. An account of the person stays. Refusals: see wholePersonFor.
+ * prints that are outside and have to be destroyed by hand. An account of the person stays, and so do archives. Refusals: see wholePersonFor.
  */
 export const erasePerson = (actor: Actor, ask: PersonAsk): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
   inTransaction<Outcome<ErasedPerson, PersonRefusal>>(
@@ -105,7 +106,8 @@ async function erase(
   const { who, details } = await tracesOf(tx, person)
   // The office's own tasks name people who are on no list of it.
   const searched = [...new Set([...eventIds, OFFICE_ID])]
-  await eraseFromRecords(tx, searched, who)
+  await sealArchives(tx, eventIds)
+  await eraseFromRecords(tx, searched, who, { byRule: actor === THE_PROGRAM })
   await forgetPerson(tx, person.personId)
   await eraseSteps(tx, searched, who, [...who.ids, ...details])
   await eraseFromAudit(tx, searched, who, details)

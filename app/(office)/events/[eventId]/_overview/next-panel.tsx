@@ -16,7 +16,7 @@ const PLACES: Readonly<Record<Step, string>> = {
   receipts: "notices",
   print: "print",
   today: "schedule",
-  archive: "settings?topic=end",
+  archive: "archive",
 }
 
 /** How many of the steps after the next one are named. */

@@ -3,7 +3,7 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { Button } from "@/components/ui/button"
+import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import type { EventContents } from "@/lib/events/schema"
@@ -21,6 +21,7 @@ const KINDS = ["people", "groups", "meetings", "seatingPlans", "notices", "tasks
 /** Archives or deletes the event. Lists first what will be deleted with it. */
 export function EndOfEvent({ event, archived, wasPublished, contents }: Props) {
   const t = useTranslations("events")
+  const archiveWords = useTranslations("archive")
   const router = useRouter()
   const [asking, setAsking] = useState(false)
   const archive = useAction(archiveEventAction, { done: t(archived ? "end.unarchived" : "end.archived") })
@@ -30,6 +31,9 @@ export function EndOfEvent({ event, archived, wasPublished, contents }: Props) {
     <div className="grid gap-4 sm:grid-cols-2">
       <div>
         <p className="mt-0 mb-2 text-[14px] text-ink-2">{t(archived ? "end.unarchiveHint" : "end.archiveHint")}</p>
+        <LinkButton className="mr-2" href={`/events/${event.id}/archive`}>
+          {archiveWords("open")}
+        </LinkButton>
         <Button busy={archive.busy} onClick={() => archive.run({ eventId: event.id, archived: !archived })}>
           {t(archived ? "end.unarchive" : "end.archive")}
         </Button>

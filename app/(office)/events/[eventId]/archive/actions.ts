@@ -1,0 +1,10 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { beginGathering, cancelGathering, withdrawArchive } from "@/lib/archive/store/archive"
+import { oneEventInput } from "@/lib/events/schema"
+import { formAction, timedAction } from "@/lib/platform/action"
+
+export const gatherArchiveAction = timedAction("archive.gather", oneEventInput, beginGathering, refresh)
+export const cancelGatheringAction = formAction("archive.cancel", oneEventInput, cancelGathering, refresh)
+export const withdrawArchiveAction = formAction("archive.withdraw", oneEventInput, withdrawArchive, refresh)

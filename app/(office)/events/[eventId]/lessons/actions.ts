@@ -1,0 +1,25 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/lessons/schema"
+import { carryLessons } from "@/lib/lessons/store/carry"
+import { decideLesson } from "@/lib/lessons/store/decide"
+import { formAction } from "@/lib/platform/action"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+
+const moment = async () => ({ now: clock.now(), locale: await currentLocale() })
+
+export const decideLessonAction = formAction(
+  "lesson.decide",
+  decideLessonAsk,
+  async (actor, ask) => decideLesson(actor, ask, await moment()),
+  refresh,
+)
+export const keepLessonAction = formAction(
+  "lesson.keep",
+  keepLessonAsk,
+  async (actor, ask) => decideLesson(actor, ask, await moment()),
+  refresh,
+)
+export const carryLessonsAction = formAction("lesson.carry", carryAsk, carryLessons, refresh)

@@ -1,0 +1,63 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { Badge } from "@/components/ui/badge"
+import { PageHead } from "@/components/ui/page-head"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { Tabs } from "@/components/ui/tabs"
+import { archivesOfYear } from "@/lib/archive/queries/list"
+import { archiveRulesOf } from "@/lib/archive/queries/stored"
+import { archiveView } from "@/lib/archive/schema"
+import { officeDay } from "@/lib/directory/queries/today"
+import { mayCreateEvent, mayReadOfficeDuty } from "@/lib/events/policy"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { NameLink, type SearchParams } from "../../directory/_components/frame"
+import { RulesDialog } from "./rules-dialog"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("archive"))("all") }
+}
+
+export default async function ArchivesPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  if (!mayReadOfficeDuty(actor)) notFound()
+  const t = await getTranslations("archive")
+  const asked = archiveView.parse(await searchParams).year
+  const { years, year, rows } = await archivesOfYear(actor, await officeDay(clock.now()), asked)
+  const tabs = years.map((own) => ({ href: `/year/archives?year=${own}`, label: String(own), here: own === year }))
+  const lines = rows.map(({ id, title, startsOn, isMade, items, missing }) => ({
+    key: id,
+    cells: [
+      <NameLink key="title" href={`/events/${id}/archive`}>
+        {title}
+      </NameLink>,
+      startsOn,
+      <Badge key="state" mark tone={isMade ? "pine" : "amber"}>
+        {isMade ? t("filed", { count: items }) : t("notFiled")}
+      </Badge>,
+      isMade ? missing : "",
+    ],
+  }))
+  return (
+    <>
+      <PageHead
+        title={t("all")}
+        lead={t("allLead")}
+        actions={mayCreateEvent(actor) ? <RulesDialog rules={await archiveRulesOf()} /> : null}
+      />
+      {tabs.length > 0 ? <Tabs label={t("years")} tabs={tabs} /> : null}
+      <Panel>
+        {lines.length === 0 ? (
+          <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
+        ) : (
+          <PlainTable
+            label={t("all")}
+            columns={[t("event"), t("columns.day"), t("state"), t("missing")]}
+            rows={lines}
+          />
+        )}
+      </Panel>
+    </>
+  )
+}

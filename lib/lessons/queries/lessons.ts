@@ -1,0 +1,70 @@
+import type { EventHead } from "@/lib/events/schema"
+import type { Locale } from "@/lib/kernel/locale"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { findingStream } from "@/lib/readiness/queries/stream"
+import { findingWords } from "@/lib/readiness/queries/words"
+import { taskRecords } from "@/lib/tasks/queries/tasks"
+import { typedDuesOf } from "@/lib/tasks/queries/typed-dues"
+import { type Happened, proposeLessons } from "../rules/propose"
+import { type Lesson, type LessonName, lessonFields, lessonName } from "../schema"
+
+export type Moment = { readonly now: Date; readonly locale: Locale }
+
+export const isSameLesson = (a: LessonName, b: LessonName): boolean => a.source === b.source && a.key === b.key
+
+/** Many findings end with their meeting. Such a waiver is named by its check, whose code begins its key. */
+async function waiversOf(event: EventHead, locale: Locale, tx?: Tx): Promise<Happened["waivers"]> {
+  const waivers = await (tx ?? db()).waiver.findMany({ where: { eventId: event.id }, orderBy: { createdAt: "asc" } })
+  if (waivers.length === 0) return []
+  const { findings } = await findingStream(event, tx)
+  const t = wordsFor(locale, "findings")
+  return waivers.map(({ findingKey: key, reason }) => {
+    const finding = findings.find((found) => found.key === key)
+    if (finding) return { key, reason, area: finding.area, about: findingWords(locale, event.zone).finding(finding) }
+    const title = `titles.${/^\w+/.exec(key)?.[0]}`
+    const about = t.has(title) ? messageOfData(t, title) : wordsFor(locale, "lessons")("sources.waived")
+    return { key, reason, area: "logistics", about }
+  })
+}
+
+/** The lessons that somebody has decided on. */
+export async function decidedLessons(eventId: string, tx: Tx = db()): Promise<Lesson[]> {
+  const rows = await tx.lesson.findMany({ where: { eventId }, orderBy: { id: "asc" } })
+  const tasks = await tx.task.findMany({
+    where: { id: { in: rows.map(({ taskId }) => taskId) } },
+    select: { id: true, event: { select: { id: true, title: true } } },
+  })
+  return rows.map((row) => ({
+    ...lessonName.parse(row),
+    ...lessonFields.parse(row),
+    cause: row.cause,
+    state: row.kept ? "kept" : "dropped",
+    carriedTo: tasks.find(({ id }) => id === row.taskId)?.event ?? null,
+  }))
+}
+
+/** All lessons of an event. Each keeps its place when it is decided. Callers check permissions. */
+export async function lessonsOf(event: EventHead, { now, locale }: Moment, tx?: Tx): Promise<Lesson[]> {
+  const eventId = event.id
+  const read = tx ?? db()
+  const [decided, incidents, tasks, typed, cancelled, waivers] = await Promise.all([
+    decidedLessons(eventId, read),
+    read.incident.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
+    taskRecords(eventId, read),
+    typedDuesOf(eventId, read),
+    read.meeting.findMany({ where: { eventId, cancelledAt: { not: null } }, select: { id: true } }),
+    waiversOf(event, locale, tx),
+  ])
+  const live = tasks.filter(({ meetingId }) => !cancelled.some(({ id }) => id === meetingId))
+  const happened = { now: now.getTime(), incidents, tasks: live, addedIds: new Set(typed.keys()), waivers }
+  const proposed = proposeLessons(happened, wordsFor(locale, "lessons"))
+  return [
+    ...proposed.map(
+      (lesson): Lesson =>
+        decided.find((own) => isSameLesson(own, lesson)) ?? { ...lesson, state: "open", carriedTo: null },
+    ),
+    ...decided.filter((own) => own.state === "kept" && !proposed.some((lesson) => isSameLesson(own, lesson))),
+  ]
+}
