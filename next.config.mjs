@@ -49,8 +49,12 @@ const config = {
       headers: [{ key: "X-Robots-Tag", value: "noindex, nofollow" }],
     })),
   ],
-  // Browsers ask for it by this name where a page has not told them of its icon yet.
-  rewrites: async () => [{ source: "/favicon.ico", destination: "/icon.svg" }],
+  rewrites: async () => [
+    // Browsers ask for it by this name where a page has not told them of its icon yet.
+    { source: "/favicon.ico", destination: "/icon.svg" },
+    // The API answers for its root too.
+    { source: "/api/v1", destination: "/api/v1/-" },
+  ],
   // Arguments of actions hold passwords: they are never written to the console.
   logging: { incomingRequests: { ignore: [/^\/api\/health/] }, serverFunctions: false },
   turbopack: {

@@ -25,6 +25,9 @@ const OPEN = /^\/(?:p|s|door|sign-in|claim|change-password|second-factor|api|fee
  */
 export async function proxy(request: NextRequest): Promise<Response> {
   const { pathname, searchParams } = request.nextUrl
+  // The API words its own refusals.
+  if (pathname.startsWith("/api/v1/"))
+    return isReadablePath(pathname) ? NextResponse.next() : NextResponse.rewrite(new URL("/api/v1/-", request.url))
   const fields = unreadableParameters(searchParams)
   if (fields.length > 0) return refuseParameters(fields)
   const open = OPEN.test(pathname)

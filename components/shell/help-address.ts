@@ -34,6 +34,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/admin/webhooks/**": "webhooks",
   "/admin/**": "settings",
   "/my-account": "settings",
+  "/my-account/tokens": "tokens",
   "/start": "start",
   "/board/**": "check-in",
   "/live/**": "meeting-page",

@@ -124,6 +124,7 @@ export const OFFICE_PAGES = {
   signInRules: { ...ADMINISTERED, path: "/admin/sign-in", officer: "SECURITY_ADMINISTRATOR" },
   audit: { ...ADMINISTERED, path: "/admin/audit", officer: "AUDITOR" },
   myAccount: { entry: "settings", path: "/my-account", officer: "all" },
+  tokens: { entry: "settings", path: "/my-account/tokens", office: true, officer: "SYSTEM_ADMINISTRATOR" },
 } as const satisfies Record<string, OfficeEntry>
 export type OfficePage = keyof typeof OFFICE_PAGES
 

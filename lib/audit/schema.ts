@@ -20,6 +20,7 @@ export const HAND_OUTS = [
   "people.reveal",
   "person.export",
   "schedule.export",
+  "token.read",
   "weekly.export",
 ] as const
 export type HandOut = (typeof HAND_OUTS)[number]

@@ -73,6 +73,8 @@ export async function loadBackup(databaseUrl: string, from: BackupFile, how: How
 
 async function load(client: Client, from: BackupFile, header: Header, compare: boolean): Promise<void> {
   await client.query("BEGIN")
+  // The backup has its own record of changes, to which the triggers must not add.
+  await client.query("SET LOCAL huiwu.restoring = 'on'")
   const foreign = await foreignKeys(client)
   const names = (await tablesOf(client)).map(({ name }) => quoted(name))
   await client.query(`TRUNCATE ${names.join(", ")}`)

@@ -68,6 +68,11 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./account")).run("sessions", argv),
   },
   {
+    name: "token",
+    summary: ["token create NAME --user LOGIN：生成接口令牌", "token create NAME --user LOGIN: make a token for the API"],
+    run: async (argv) => (await import("./token")).run(argv),
+  },
+  {
     name: "audit",
     summary: ["audit verify：核对操作记录是否被改动", "audit verify: prove that the audit log is whole"],
     run: async (argv) => (await import("./audit")).run(argv),

@@ -39,6 +39,7 @@ export const MANUAL_PAGES = [
   "undo",
   "settings",
   "webhooks",
+  "tokens",
 ] as const
 export type ManualPage = (typeof MANUAL_PAGES)[number]
 

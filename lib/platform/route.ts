@@ -1,3 +1,4 @@
+import type { Refusal } from "@/lib/kernel/outcome"
 import { isReadablePath, refuseParameters, unreadableParameters } from "./address"
 import { Undone } from "./aside/undone"
 import { currentActor } from "./auth"
@@ -18,6 +19,8 @@ type Door = {
   readonly writes?: boolean
   /** Whether only users may call it. Asked before the body is read. */
   readonly signedIn?: boolean
+  /** Gives the door's refusals in a shape of the route's own. */
+  readonly refuse?: (request: Request, status: number, refusal: Refusal) => Response
 }
 
 type Handler<C> = (request: Request, context: C) => Promise<Response>
@@ -48,15 +51,20 @@ async function refuseInWords(request: Request, error: unknown): Promise<Response
 export function route<C>(door: Door, handler: Handler<C>): Handler<C> {
   const admit: Handler<C> = async (request, context) => {
     const { pathname, searchParams } = new URL(request.url)
-    if (!isReadablePath(pathname)) return refused(404)
+    const own = (status: number, refusal: Refusal) => door.refuse?.(request, status, refusal)
+    if (!isReadablePath(pathname)) return own(404, { code: "no_such_address" }) ?? refused(404)
     const fields = unreadableParameters(searchParams)
-    if (fields.length > 0) return refuseParameters(fields)
-    if (door.writes && !isFromOwnPages(request.headers)) return refused(403)
+    if (fields.length > 0) return own(400, { code: "bad_input", fields }) ?? refuseParameters(fields)
+    if (door.writes && !isFromOwnPages(request.headers)) return own(403, { code: "not_allowed" }) ?? refused(403)
     if (door.signedIn && !(await currentActor())) return refused(401)
     if (request.method === "GET" || request.method === "HEAD") return handler(request, context)
     const limits = { bytes: door.bytes ?? 0, seconds: door.seconds ?? BODY_SECONDS }
     const body = await bodyWithin(request, limits)
-    if (typeof body === "number") return body === 400 ? refused(body) : refuseBody(body, limits, request.headers)
+    if (body === 400) return own(body, { code: "json_broken", line: 1 }) ?? refused(body)
+    if (typeof body === "number") {
+      const refusal = body === 408 ? { code: "post_too_slow", seconds: limits.seconds } : { code: "post_too_large", most: limits.bytes }
+      return own(body, refusal) ?? refuseBody(body, limits, request.headers)
+    }
     const { url, method, headers } = request
     const read = new Request(url, { method, headers, body: body.byteLength > 0 ? body : null })
     return handler(read, context)

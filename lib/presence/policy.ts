@@ -12,7 +12,7 @@ export const mayReadPresence = (actor: Actor): boolean => !(actor.kind === "user
  * A reason for leave, and the note of its decision, can tell of somebody's health. They are for those who decide on leave, take
  * answers or keep the register. Others see only that it is leave.
  */
-const mayReadLeaveReasons = (actor: Actor, membership: Membership): boolean =>
+export const mayReadLeaveReasons = (actor: Actor, membership: Membership): boolean =>
   mayEditArea(actor, membership, "notices") || mayEditArea(actor, membership, "attendance")
 
 /** To spread over a row with a reason: empty texts for an actor who may not read it, and nothing for one who may. */

@@ -1,5 +1,8 @@
 import type { Noun } from "@/lib/nouns/schema"
+import { tokenTables } from "./tables"
 
 export const tokens = {
   name: "tokens",
+  tables: tokenTables,
+  jobs: () => import("./store/jobs"),
 } satisfies Noun

@@ -19,15 +19,16 @@ const namesIn = (roll: Roll, ids: readonly string[]): string[] =>
 
 /**
  * 补签 and corrections: adds ways in or out in the actor's name, with a reason. A time that has not come yet is taken as now, or
- * it would undo what happens until then. Refuses nobody_ticked, no_such_person, and as `inRegister`.
+ * it would undo what happens until then. `at` is the exact instant, where a program knows it.
+ * Refuses nobody_ticked, no_such_person, and as `inRegister`.
  */
-export const enterAttendance = (actor: Actor, ask: z.output<typeof enterAsk>, now: Date) =>
+export const enterAttendance = (actor: Actor, ask: z.output<typeof enterAsk> & { at?: number }, now: Date) =>
   inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
     const { participationIds, kind, way, time, reason } = ask
     const names = namesIn(roll, participationIds)
     if (names.length < participationIds.length) return refuse({ code: "no_such_person" })
     if (names.length === 0) return refuse({ code: "nobody_ticked" })
-    const at = Math.min(timeAtMeeting(roll, time), now.getTime())
+    const at = Math.min(ask.at ?? timeAtMeeting(roll, time), now.getTime())
     await appendEntries(
       tx,
       ask,

@@ -65,7 +65,7 @@ async function mayName(tx: Tx, actor: Actor, { riderIds, payer }: Wish, before?:
 
 /** Makes or changes a request from the form. Refuses car_request_changed, car_request_known, and as `makeRequest` and `changeRequest`. */
 export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
-  withCars(actor, maySeeTrips, async (tx, rule): Promise<Outcome<{ day: string; toCall: string[] }>> => {
+  withCars(actor, maySeeTrips, async (tx, rule): Promise<Outcome<{ requestId: string; day: string; toCall: string[] }>> => {
     const before = form.requestId ? await requestById(tx, form.requestId) : undefined
     if (form.requestId && !(before && mayChangeRequest(actor, rule, before)))
       return refuse({ code: "no_such_car_request" })
@@ -87,14 +87,14 @@ export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
         { ...wish, requestId: before.id, originKey: slot && slotKey(slot) },
         now,
       )
-      return changed.ok ? accept({ day: form.day, ...changed.value }) : changed
+      return changed.ok ? accept({ requestId: before.id, day: form.day, ...changed.value }) : changed
     }
     if (await isAskedAlready(tx, wish)) return refuse({ code: "car_request_known" })
     const origin = meeting
       ? { originKind: "meeting", originKey: slotKey(meeting.slot), meetingId: form.meetingId }
       : { originKind: form.origin }
     const made = await makeRequest(tx, actor, { ...wish, ...origin }, now)
-    return made.ok ? accept({ day: form.day, toCall: [] }) : made
+    return made.ok ? accept({ ...made.value, day: form.day, toCall: [] }) : made
   })
 
 /** Runs `work` on a request as the actor has seen it. One that they may not touch reads as not found. */

@@ -41,6 +41,10 @@ async function withLiaisons(tx: Tx, actor: Actor, units: readonly Counted[]): Pr
   return units.map(({ liaisonId, ...unit }) => ({ ...unit, liaison: byId.get(liaisonId ?? "") ?? null }))
 }
 
+/** All units that the actor sees. */
+export const unitsFor = async (actor: Actor): Promise<UnitLine[]> =>
+  withLiaisons(db(), actor, await countedUnits(db(), actor))
+
 /** Null when the actor sees no unit of this name. */
 export async function unitFor(actor: Actor, name: string, tx: Tx = db()): Promise<UnitLine | null> {
   if (name === "") return null

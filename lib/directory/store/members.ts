@@ -162,11 +162,14 @@ export const replaceMember = (
     return insertMembers(tx, actor, body, [successor], { fromDay, untilDay: null })
   })
 
-/** Deletes a membership that was entered by mistake, and the person if nothing else needs them. */
+/** Deletes a membership in the caller's transaction, and the person if nothing else needs them. Callers have locked the body. */
+export async function dropMember(tx: Tx, actor: Actor, body: BodyHead, member: BodyMemberRow): Promise<Outcome<null>> {
+  await tx.bodyMember.delete({ where: { id: member.id } })
+  await deleteUnusedPersons(tx, [member.personId])
+  await writeAudit(tx, actor, memberRecord("directory.member_remove", body, member, null))
+  return accept(null)
+}
+
+/** Deletes a membership that was entered by mistake. */
 export const removeMember = (actor: Actor, { memberId }: z.output<typeof oneMemberAsk>) =>
-  onMember(actor, memberId, async (tx, body, member) => {
-    await tx.bodyMember.delete({ where: { id: memberId } })
-    await deleteUnusedPersons(tx, [member.personId])
-    await writeAudit(tx, actor, memberRecord("directory.member_remove", body, member, null))
-    return accept(null)
-  })
+  onMember(actor, memberId, (tx, body, member) => dropMember(tx, actor, body, member))

@@ -4,7 +4,7 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { joinablePersons } from "@/lib/people/queries/joinable"
 import { tellOtherEvents } from "@/lib/people/store/shared-details"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { unitFor } from "../queries/units"
@@ -78,6 +78,11 @@ export const saveUnit = (
     })
     return accept({ name })
   })
+
+/** Gives a row, and so an id, to those of these units that are known only from their people. */
+export async function keepUnits(names: readonly string[]): Promise<void> {
+  await db().unit.createMany({ data: names.map((name) => ({ name })), skipDuplicates: true })
+}
 
 /** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people. */
 export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitAsk>) =>

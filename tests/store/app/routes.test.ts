@@ -95,7 +95,9 @@ describe("every route handler", () => {
 
   it.each(each(routes))("%s refuses characters that cannot be stored", async (_, route) => {
     const refused = await ask(route, { search: "?fine=1&find=%E7%8E%8B%00" })
-    expect([refused.status, await refused.json()]).toEqual([400, { code: "bad_input", fields: ["find"] }])
+    // The API has the values of a refusal under `data`.
+    const { code, data, ...plain } = await refused.json()
+    expect([refused.status, code, data ?? plain]).toEqual([400, "bad_input", { fields: ["find"] }])
     for (const key of Object.keys(ROUTES[route.name]?.params ?? {}))
       expect((await ask(route, { params: { [key]: "a\0b" } })).status).toBe(404)
   })

@@ -25,6 +25,8 @@ export const accountInputs: Record<string, Trial> = {
   changePasswordAction: { input: { current: "kp7-3mdx-q9", next: "another-9-kp7" }, guard: "own" },
   endOwnSessionAction: { input: { sessionId: "x" }, guard: "own" },
   endOtherSessionsAction: { input: {}, guard: "own" },
+  createTokenAction: { input: { name: "OA" }, guard: "own" },
+  revokeTokenAction: { input: { tokenId: "x" }, guard: "own" },
   claimAction: {
     input: { token: "A".repeat(43), loginName: "thief", displayName: "冒名", password: "kp7-3mdx-q9" },
     guard: "token",

@@ -37,6 +37,7 @@ const ACROSS = [
   "meeting-page",
   "coverage",
   "jobs",
+  "api",
 ]
 
 /** From the ground up; an import may point down this list only. */

@@ -1,0 +1,14 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { formAction, timedAction } from "@/lib/platform/action"
+import { createTokenAsk, revokeTokenAsk } from "@/lib/tokens/schema"
+import { createToken, revokeToken } from "@/lib/tokens/store/tokens"
+
+export const createTokenAction = timedAction(
+  "token.create",
+  createTokenAsk,
+  (actor, ask, now) => createToken(actor, actor.id, ask, now),
+  refresh,
+)
+export const revokeTokenAction = formAction("token.revoke", revokeTokenAsk, revokeToken, () => refresh())

@@ -1,0 +1,15 @@
+import { LARGEST_BODY } from "@/lib/api/schema/common"
+import { refuseAtDoor, serveApi } from "@/lib/api/store/serve"
+import { route } from "@/lib/platform/route"
+
+export const dynamic = "force-dynamic"
+
+const writing = route({ writes: true, bytes: LARGEST_BODY, refuse: refuseAtDoor }, serveApi)
+
+export const GET = route({ refuse: refuseAtDoor }, serveApi)
+export const POST = writing
+export const PATCH = writing
+export const DELETE = writing
+// No operation has these methods. The API says so itself, with those that the address has.
+export const PUT = writing
+export const OPTIONS = writing

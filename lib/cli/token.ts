@@ -1,0 +1,83 @@
+import { parseArgs } from "node:util"
+import { normaliseLoginName } from "@/lib/accounts/schema"
+import { clock } from "@/lib/platform/clock"
+import { type CreateToken, createTokenAsk, MOST_TOKEN_DAYS, MOST_TOKENS, TOKEN_AREAS } from "@/lib/tokens/schema"
+import { OPERATOR } from "./account"
+import { onDatabase, visitDatabase } from "./database"
+import { options, UsageError } from "./options"
+
+const USAGE = "huiwu token create NAME --user LOGIN [--write] [--private] [--areas LIST] [--days N] [--json] [--data DIR]"
+
+const FAULTS: Readonly<Record<string, readonly [zh: string, en: string]>> = {
+  name: ["令牌名称应为 1 至 60 个字。", "The name of a token has 1 to 60 characters."],
+  areas: [`--areas 应从以下各项中选择：${TOKEN_AREAS.join(",")}`, `--areas takes some of ${TOKEN_AREAS.join(",")}`],
+  days: [`--days 应为 1 至 ${MOST_TOKEN_DAYS} 的整数。`, `--days takes a whole number from 1 to ${MOST_TOKEN_DAYS}.`],
+}
+
+function read(args: string[]) {
+  try {
+    return parseArgs({
+      args,
+      allowPositionals: true,
+      options: {
+        user: { type: "string" },
+        write: { type: "boolean" },
+        private: { type: "boolean" },
+        areas: { type: "string" },
+        days: { type: "string" },
+        json: { type: "boolean", default: false },
+        data: { type: "string" },
+      },
+    })
+  } catch (error) {
+    throw new UsageError(`参数有误：${error instanceof Error ? error.message : ""}`, `Usage: ${USAGE}`)
+  }
+}
+
+/** Makes a token for an account and prints it. Returns 1 when there is no such account, or it has too many tokens. */
+export async function run(argv: string[]): Promise<number> {
+  if (argv.includes("--help") || argv.includes("-h")) {
+    console.log(`用法 Usage: ${USAGE}`)
+    return 0
+  }
+  const { values, positionals } = read(argv)
+  const [verb, name, ...more] = positionals
+  if (verb !== "create" || name === undefined || more.length > 0 || !values.user)
+    throw new UsageError(`用法：${USAGE}`, `Usage: ${USAGE}`)
+  const ask = createTokenAsk.safeParse({
+    name,
+    writes: values.write,
+    privateFields: values.private,
+    areas: values.areas?.split(",").map((area) => area.trim()),
+    days: values.days === undefined ? undefined : Number(values.days),
+  })
+  if (!ask.success) {
+    const [zh, en] = FAULTS[String(ask.error.issues[0]?.path[0])] ?? [USAGE, USAGE]
+    throw new UsageError(zh, en)
+  }
+  const loginName = normaliseLoginName(values.user)
+  const database = await visitDatabase(options(values.data === undefined ? [] : ["--data", values.data]).data)
+  try {
+    return await onDatabase(database.url, () => create(loginName, ask.data, values.json))
+  } finally {
+    await database.stop()
+  }
+}
+
+async function create(loginName: string, ask: CreateToken, json: boolean): Promise<number> {
+  const { db } = await import("@/lib/platform/db")
+  const { createToken } = await import("@/lib/tokens/store/tokens")
+  const user = await db().user.findUnique({ where: { loginName }, select: { id: true } })
+  const made = user && (await createToken(OPERATOR, user.id, ask, clock.now()))
+  if (made?.ok) {
+    if (!json) console.error("令牌仅显示一次，请妥善保存。 The token is shown only this once; keep it safe.")
+    console.log(json ? JSON.stringify(made.value) : made.value.token)
+    return 0
+  }
+  console.error(
+    made?.refusal.code === "too_many_tokens"
+      ? `一个账号最多有 ${MOST_TOKENS} 个令牌，请先撤销不用的令牌。\nAn account has at most ${MOST_TOKENS} tokens. Revoke one first.`
+      : `账号“${loginName}”不存在或已停用。\nThere is no account “${loginName}”, or it is disabled.`,
+  )
+  return 1
+}
