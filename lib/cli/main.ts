@@ -69,7 +69,10 @@ export const commands: readonly Command[] = [
   },
   {
     name: "token",
-    summary: ["token create NAME --user LOGIN：生成接口令牌", "token create NAME --user LOGIN: make a token for the API"],
+    summary: [
+      "token create NAME --user LOGIN：生成接口令牌",
+      "token create NAME --user LOGIN: make a token for the API",
+    ],
     run: async (argv) => (await import("./token")).run(argv),
   },
   {

@@ -6,7 +6,8 @@ import { OPERATOR } from "./account"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
 
-const USAGE = "huiwu token create NAME --user LOGIN [--write] [--private] [--areas LIST] [--days N] [--json] [--data DIR]"
+const USAGE =
+  "huiwu token create NAME --user LOGIN [--write] [--private] [--areas LIST] [--days N] [--json] [--data DIR]"
 
 const FAULTS: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   name: ["令牌名称应为 1 至 60 个字。", "The name of a token has 1 to 60 characters."],

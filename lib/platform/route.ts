@@ -62,7 +62,10 @@ export function route<C>(door: Door, handler: Handler<C>): Handler<C> {
     const body = await bodyWithin(request, limits)
     if (body === 400) return own(body, { code: "json_broken", line: 1 }) ?? refused(body)
     if (typeof body === "number") {
-      const refusal = body === 408 ? { code: "post_too_slow", seconds: limits.seconds } : { code: "post_too_large", most: limits.bytes }
+      const refusal =
+        body === 408
+          ? { code: "post_too_slow", seconds: limits.seconds }
+          : { code: "post_too_large", most: limits.bytes }
       return own(body, refusal) ?? refuseBody(body, limits, request.headers)
     }
     const { url, method, headers } = request

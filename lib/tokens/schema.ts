@@ -3,7 +3,16 @@ import { idInput } from "@/lib/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 
 /** The parts of the API to which a token can be limited. */
-export const TOKEN_AREAS = ["directory", "rooms", "meetings", "attendance", "tasks", "cars", "followUp", "webhooks"] as const
+export const TOKEN_AREAS = [
+  "directory",
+  "rooms",
+  "meetings",
+  "attendance",
+  "tasks",
+  "cars",
+  "followUp",
+  "webhooks",
+] as const
 export type TokenArea = (typeof TOKEN_AREAS)[number]
 
 /** Of one account. */

@@ -13,6 +13,7 @@ const BENCHES = [
   { name: "conflicts", processes: 2, times: 3 },
   { name: "finder", processes: 2, times: 3 },
   { name: "bookings", processes: 1, times: 3 },
+  { name: "api", processes: 1, times: 1 },
   { name: "directory", processes: 1, times: 1 },
   { name: "late-change", processes: 1, times: 4 },
   { name: "seating", processes: 2, times: 5 },

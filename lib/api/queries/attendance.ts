@@ -58,10 +58,15 @@ export const receipts = collection({
 
 /** The id of a person's place in an event. Callers check permissions. */
 export const placeIn = async (eventId: string, personId: string): Promise<string | undefined> =>
-  (await db().participation.findUnique({ where: { eventId_personId: { eventId, personId } }, select: { id: true } }))?.id
+  (await db().participation.findUnique({ where: { eventId_personId: { eventId, personId } }, select: { id: true } }))
+    ?.id
 
 /** Everybody who is expected at a meeting or has an entry. Refusals: no_such_record, not_allowed, meeting_not_published. */
-export async function attendanceAt(caller: Caller, meetingId: string, now: Date): Promise<Outcome<z.output<typeof attendanceRow>[]>> {
+export async function attendanceAt(
+  caller: Caller,
+  meetingId: string,
+  now: Date,
+): Promise<Outcome<z.output<typeof attendanceRow>[]>> {
   const meeting = await readOne(meetings, caller, meetingId)
   if (!meeting.ok) return meeting
   if (!mayReadPresence(caller.actor)) return refuse({ code: "not_allowed" })
@@ -82,7 +87,9 @@ export async function attendanceAt(caller: Caller, meetingId: string, now: Date)
     arrivedAt: iso(dateOrNull(moves.arrived?.at ?? null)),
     leftAt: iso(dateOrNull(moves.left?.at ?? null)),
     checkIns: moves.steps.flatMap(({ entry: { nonce, kind, at }, meaning }) =>
-      (kind === "IN" || kind === "OUT") && meaning !== "voided" ? { id: nonce, kind, at: new Date(at).toISOString() } : [],
+      (kind === "IN" || kind === "OUT") && meaning !== "voided"
+        ? { id: nonce, kind, at: new Date(at).toISOString() }
+        : [],
     ),
   }))
   return accept(rows)

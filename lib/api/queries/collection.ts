@@ -38,17 +38,38 @@ export type Collection<Row extends Identified = Identified, Filter = unknown> = 
 
 export const collection = <Row extends Identified, Filter>(of: Collection<Row, Filter>): Collection<Row, Filter> => of
 
+/** A filter for these rows. */
+export const among = (rows: readonly { id: string }[]) => ({ id: { in: rows.map(({ id }) => id) } })
+
+/** Rows that a query has read in an order of its own, in that of `ids`. */
+export function inOrderOf<Row extends { id: string }>(ids: readonly { id: string }[], rows: readonly Row[]): Row[] {
+  const byId = new Map(rows.map((row) => [row.id, row]))
+  return ids.flatMap(({ id }) => byId.get(id) ?? [])
+}
+
 const BY_ID = { id: "asc" } as const
 const sliceOf = (ids: string[]): Slice => ({ where: { id: { in: ids } }, orderBy: BY_ID, take: ids.length })
 
-async function withExternalIds<Row extends Identified>(of: Collection<Row>, { actor }: Caller, rows: Row[]): Promise<Row[]> {
+async function withExternalIds<Row extends Identified>(
+  of: Collection<Row>,
+  { actor }: Caller,
+  rows: Row[],
+): Promise<Row[]> {
   if (!of.hasExternalIds || rows.length === 0) return rows
-  const known = await externalIdsOf(actor, of.table, rows.map(({ id }) => id))
+  const known = await externalIdsOf(
+    actor,
+    of.table,
+    rows.map(({ id }) => id),
+  )
   return rows.map((row) => Object.assign(row, { externalId: known.get(row.id) ?? null }))
 }
 
 /** One row. Refuses no_such_record, also for a row that the caller may not see. */
-export async function readOne<Row extends Identified>(of: Collection<Row>, caller: Caller, id: string): Promise<Outcome<Row>> {
+export async function readOne<Row extends Identified>(
+  of: Collection<Row>,
+  caller: Caller,
+  id: string,
+): Promise<Outcome<Row>> {
   const rows = of.may?.(caller.actor) === false ? [] : await of.read(caller, sliceOf([id]), of.filter.parse({}))
   const [row] = await withExternalIds(of, caller, rows)
   return row ? accept(row) : refuse({ code: "no_such_record" })
@@ -68,7 +89,10 @@ type Wanted = { after: string; take: number; only: string[] | null; filter: unkn
 /** Of these events, those that exist and are closed to the actor. */
 async function closedEvents(actor: Actor, ids: string[]): Promise<string[]> {
   const existing = await db().event.findMany({ where: { id: { in: ids } }, select: { id: true } })
-  const visible = await db().event.findMany({ where: { id: { in: ids }, ...visibleEvents(actor) }, select: { id: true } })
+  const visible = await db().event.findMany({
+    where: { id: { in: ids }, ...visibleEvents(actor) },
+    select: { id: true },
+  })
   return existing.map(({ id }) => id).filter((id) => !visible.some((event) => event.id === id))
 }
 
@@ -103,18 +127,29 @@ async function allEntries(of: Collection, caller: Caller, { after, take, only, f
 }
 
 /** One page of a collection. Refusals: not_allowed, and bad_input for a text that is no cursor. */
-export async function readList(of: Collection, caller: Caller, ask: Listing, filter: unknown): Promise<Outcome<unknown>> {
+export async function readList(
+  of: Collection,
+  caller: Caller,
+  ask: Listing,
+  filter: unknown,
+): Promise<Outcome<unknown>> {
   if (of.may?.(caller.actor) === false) return refuse({ code: "not_allowed" })
   const cursor = readCursor(ask.cursor)
   if (!cursor.ok) return cursor
   const asOf = cursor.value?.asOf ?? (await completeUntil())
   const only = ask.externalId ? [...(await rowIdsOf(caller.actor, of.table, [ask.externalId])).values()] : null
   const wanted = { after: cursor.value?.after ?? "", take: ask.limit + 1, only, filter }
-  const entries = await (ask.changedSince ? changedEntries(of, caller, ask.changedSince, wanted) : allEntries(of, caller, wanted))
+  const entries = await (ask.changedSince
+    ? changedEntries(of, caller, ask.changedSince, wanted)
+    : allEntries(of, caller, wanted))
   const page = entries.slice(0, ask.limit)
   const last = entries.length > ask.limit ? page.at(-1) : undefined
   return accept({
-    data: await withExternalIds(of, caller, page.flatMap(({ row }) => row ?? [])),
+    data: await withExternalIds(
+      of,
+      caller,
+      page.flatMap(({ row }) => row ?? []),
+    ),
     deleted: page.filter(({ row }) => !row).map(({ id }) => id),
     nextCursor: last ? cursorText({ after: last.id, asOf }) : null,
     asOf: new Date(asOf).toISOString(),

@@ -61,7 +61,10 @@ export const memberships = collection({
   filter: membershipFilter,
   may: mayOpenDirectory,
   read: async ({ actor }, slice, filter) => {
-    const rows = await db().bodyMember.findMany({ ...slice, where: { ...slice.where, ...filter, body: keptBodies(actor) } })
+    const rows = await db().bodyMember.findMany({
+      ...slice,
+      where: { ...slice.where, ...filter, body: keptBodies(actor) },
+    })
     return rows.map((row) => ({ ...row, fromDay: row.fromDay || null }))
   },
 })

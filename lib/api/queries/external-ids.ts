@@ -6,7 +6,12 @@ import { db, PREPARED, type Tx } from "@/lib/platform/db"
 export const targetOf = (table: string): "personId" | "rowId" => (table === "Person" ? "personId" : "rowId")
 
 /** The account's own ids for these rows, by our ids. A person who was merged may have several, of which one is given. */
-export async function externalIdsOf(actor: UserActor, table: string, ids: string[], tx: Tx = db()): Promise<Map<string, string>> {
+export async function externalIdsOf(
+  actor: UserActor,
+  table: string,
+  ids: string[],
+  tx: Tx = db(),
+): Promise<Map<string, string>> {
   const target = identifier(targetOf(table))
   const rows = await tx.$queryRaw<{ id: string; externalId: string }[]>`
     ${PREPARED} SELECT wanted.id, own."externalId" FROM unnest(${ids}::text[]) wanted(id), LATERAL (
@@ -17,7 +22,12 @@ export async function externalIdsOf(actor: UserActor, table: string, ids: string
 }
 
 /** Our ids by the account's own, for the rows that still exist. */
-export async function rowIdsOf(actor: UserActor, table: string, externalIds: string[], tx: Tx = db()): Promise<Map<string, string>> {
+export async function rowIdsOf(
+  actor: UserActor,
+  table: string,
+  externalIds: string[],
+  tx: Tx = db(),
+): Promise<Map<string, string>> {
   const rows = await tx.$queryRaw<{ id: string; externalId: string }[]>`
     SELECT named.id, own."externalId" FROM "ExternalId" own JOIN ${identifier(table)} named ON named.id = own.${identifier(targetOf(table))}
     WHERE own."userId" = ${actor.id} AND own.kind = ${table} AND own."externalId" = ANY(${externalIds})`

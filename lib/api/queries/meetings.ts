@@ -13,7 +13,10 @@ import { eventFilter, eventRow, meetingFilter, meetingRow } from "../schema/meet
 import { collection, readOne } from "./collection"
 
 /** The events that the actor sees, without the container of the office's duty. */
-export const shownEvents = (actor: Actor): Prisma.EventWhereInput => ({ ...visibleEvents(actor), NOT: { kind: "office" } })
+export const shownEvents = (actor: Actor): Prisma.EventWhereInput => ({
+  ...visibleEvents(actor),
+  NOT: { kind: "office" },
+})
 
 export const events = collection({
   table: "Event",
@@ -97,7 +100,10 @@ export async function seatsOf(caller: Caller, meetingId: string, paging: Paging)
   const rows = seats.flatMap((seat) => {
     const person = people.get(seat.participationId)
     if (!person) return []
-    return { ...pick(person, ["personId", "name", "unit", "post"]), ...pick(seat, ["seatId", "section", "row", "label"]) }
+    return {
+      ...pick(person, ["personId", "name", "unit", "post"]),
+      ...pick(seat, ["seatId", "section", "row", "label"]),
+    }
   })
   const page = pageOfRows(rows, ({ seatId }) => seatId, paging)
   return page.ok ? accept({ ...page.value, version: version.number }) : page

@@ -1,9 +1,11 @@
 import { z } from "zod"
+import { mayDecide } from "@/lib/bookings/policy"
 import { bookingDtos } from "@/lib/bookings/queries/dto"
 import { roomFacts } from "@/lib/bookings/queries/room-facts"
 import { standingHolds } from "@/lib/bookings/queries/standing"
-import { holdWithMargins } from "@/lib/bookings/rules/facts"
-import { clockText } from "@/lib/kernel/day-minutes"
+import type { Actor } from "@/lib/kernel/actor"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -12,16 +14,13 @@ import { db } from "@/lib/platform/db"
 import { roomsFor } from "@/lib/venues/queries/rooms"
 import { freeTimesOf } from "../rules/times"
 import { during } from "../schema/common"
-import { bookingFilter, bookingRow, type freeTimesAsk, roomRow } from "../schema/rooms"
-import { collection } from "./collection"
+import { bookingFilter, bookingRow, type freeTimesAsk, MOST_FREE_DAYS, roomRow, USUAL_FREE_DAYS } from "../schema/rooms"
+import { among, collection, inOrderOf } from "./collection"
 
-const timesOf = ({ from, to }: Interval) => ({ startsAt: fromMinutes(from).toISOString(), endsAt: fromMinutes(to).toISOString() })
-
-/** Rows that a query has read in an order of its own, in that of `ids`. */
-export function inOrderOf<Row extends { id: string }>(ids: readonly { id: string }[], rows: readonly Row[]): Row[] {
-  const byId = new Map(rows.map((row) => [row.id, row]))
-  return ids.flatMap(({ id }) => byId.get(id) ?? [])
-}
+const timesOf = ({ from, to }: Interval) => ({
+  startsAt: fromMinutes(from).toISOString(),
+  endsAt: fromMinutes(to).toISOString(),
+})
 
 export const rooms = collection({
   table: "Room",
@@ -44,14 +43,29 @@ export const rooms = collection({
     })),
 })
 
-/** When a room can be booked, from now on. Every account may know. Refuses no_such_room. */
-export async function freeTimesIn(roomId: string, ask: z.output<typeof freeTimesAsk>, now: Date): Promise<Outcome<unknown>> {
-  const room = (await roomFacts([roomId])).get(roomId)
-  if (!room) return refuse({ code: "no_such_room" })
-  const whole = { from: Math.ceil(Math.max(Number(ask.from), Number(now)) / 60_000), to: toMinutes(ask.to) }
-  const holds = await standingHolds({ roomIds: [roomId], ...holdWithMargins(room, whole) })
-  const free = freeTimesOf(room, holds, whole, await officeSettingsOf())
-  return accept({ data: free.filter(({ from, to }) => to - from >= ask.minutes).map(timesOf) })
+/** When the actor can book which room, earliest first. Refusals: no_such_room, and bad_input for a period that is none or too long. */
+export async function freeTimesFor(
+  actor: Actor,
+  ask: z.output<typeof freeTimesAsk>,
+  now: Date,
+): Promise<Outcome<unknown>> {
+  const start = Math.ceil(Number(ask.from ?? now) / 60_000)
+  const end = ask.to ? toMinutes(ask.to) : start + USUAL_FREE_DAYS * DAY
+  if (end < start || end - start > MOST_FREE_DAYS * DAY) return refuse({ code: "bad_input", fields: ["to"] })
+  const roomIds = (await roomsFor(actor)).map(({ id }) => id).filter((id) => id === (ask.roomId ?? id))
+  if (ask.roomId && roomIds.length === 0) return refuse({ code: "no_such_room" })
+  const whole = { from: Math.max(start, toMinutes(now) + 1), to: end }
+  // A day on either side is more than any set-up or clear-away.
+  const holds = groupedBy(await standingHolds({ roomIds, from: start - DAY, to: end + DAY }), ({ roomId }) => roomId)
+  const office = await officeSettingsOf()
+  const free = [...(await roomFacts(roomIds)).values()]
+    .filter((room) => room.bookable || mayDecide(actor, room.keeperId))
+    .flatMap((room) =>
+      freeTimesOf(room, holds.get(room.id) ?? [], whole, office).map((time) => ({ ...time, roomId: room.id })),
+    )
+    .filter(({ from, to }) => to - from >= ask.minutes)
+    .sort((a, b) => a.from - b.from || roomIds.indexOf(a.roomId) - roomIds.indexOf(b.roomId))
+  return accept({ data: free.map((time) => ({ roomId: time.roomId, ...timesOf(time) })) })
 }
 
 export const bookings = collection({
@@ -66,11 +80,21 @@ export const bookings = collection({
   read: async ({ actor }, slice, { roomId, ...period }) => {
     const where = { ...slice.where, roomId, ...during(period) }
     const ids = await db().booking.findMany({ ...slice, where, select: { id: true } })
-    return inOrderOf(ids, await bookingDtos(actor, { id: { in: ids.map(({ id }) => id) } })).map((booking) => {
+    return inOrderOf(ids, await bookingDtos(actor, among(ids))).map((booking) => {
       const named = (required: boolean): string[] =>
         booking.people.filter((person) => person.required === required).map(({ personId }) => personId)
       return {
-        ...pick(booking, ["id", "roomId", "title", "status", "note", "expected", "confidential", "seriesId", "revision"]),
+        ...pick(booking, [
+          "id",
+          "roomId",
+          "title",
+          "status",
+          "note",
+          "expected",
+          "confidential",
+          "seriesId",
+          "revision",
+        ]),
         ...timesOf(booking),
         personIds: named(true),
         optionalPersonIds: named(false),

@@ -10,12 +10,10 @@ import { db } from "@/lib/platform/db"
 import { mayReadTasks } from "@/lib/tasks/policy"
 import { during, iso, period } from "../schema/common"
 import { carRequestRow, placeRow, taskFilter, taskRow, tripRow } from "../schema/work"
-import { collection } from "./collection"
+import { among, collection, inOrderOf } from "./collection"
 import { shownEvents } from "./meetings"
-import { inOrderOf } from "./rooms"
 
 const isoOf = (minutes: number): string => fromMinutes(minutes).toISOString()
-const among = (rows: readonly { id: string }[]) => ({ id: { in: rows.map(({ id }) => id) } })
 
 export const tasks = collection({
   table: "Task",
@@ -82,7 +80,12 @@ export const trips = collection({
         vehicle: vehicle.name,
         plate: vehicle.plate,
         driverId: driver?.personId ?? null,
-        stops: trip.stops.map(({ requestId, kind, placeId, at }) => ({ carRequestId: requestId, kind, placeId, at: isoOf(at) })),
+        stops: trip.stops.map(({ requestId, kind, placeId, at }) => ({
+          carRequestId: requestId,
+          kind,
+          placeId,
+          at: isoOf(at),
+        })),
       }
     })
   },

@@ -1,5 +1,5 @@
-import { onDayOff } from "@/lib/bookings/rules/opening"
 import type { RoomFacts } from "@/lib/bookings/rules/facts"
+import { onDayOff } from "@/lib/bookings/rules/opening"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { dayOf, daysLater, instantOf, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"

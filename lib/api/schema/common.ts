@@ -27,7 +27,12 @@ export const withExternalId = {
   externalId: externalId.nullable().optional().describe("The id in your own system. Null takes it away."),
 }
 export const withRevision = {
-  revision: z.int().min(0).max(1e9).optional().describe("With it, a change of what has changed since is refused (409)."),
+  revision: z
+    .int()
+    .min(0)
+    .max(1e9)
+    .optional()
+    .describe("With it, a change of what has changed since is refused (409)."),
 }
 
 const PRIVATE = "Only for a token that may read private fields."
@@ -35,12 +40,19 @@ export const privateText = z.string().optional().describe(PRIVATE)
 
 export const paging = z.object({
   limit: z.coerce.number().int().min(1).max(LARGEST_PAGE).default(USUAL_PAGE),
-  cursor: z.string().min(1).max(400).optional().describe("`nextCursor` of the page before. Repeat the other parameters."),
+  cursor: z
+    .string()
+    .min(1)
+    .max(400)
+    .optional()
+    .describe("`nextCursor` of the page before. Repeat the other parameters."),
 })
 export type Paging = z.output<typeof paging>
 
 export const listing = paging.extend({
-  changedSince: instantInput.optional().describe("Only what was written or deleted since. Pass `asOf` of your last reading."),
+  changedSince: instantInput
+    .optional()
+    .describe("Only what was written or deleted since. Pass `asOf` of your last reading."),
   externalId: externalId.optional().describe("Only the row with this id of your own system."),
 })
 export type Listing = z.output<typeof listing>
@@ -50,7 +62,10 @@ export const period = z.object({
   from: instantInput.optional().describe("Only what ends after this."),
   to: instantInput.optional().describe("Only what starts before this."),
 })
-export const during = ({ from, to }: z.output<typeof period>) => ({ endsAt: from && { gt: from }, startsAt: to && { lt: to } })
+export const during = ({ from, to }: z.output<typeof period>) => ({
+  endsAt: from && { gt: from },
+  startsAt: to && { lt: to },
+})
 
 export const pageOf = (row: z.ZodType) =>
   z.object({ data: z.array(row), nextCursor: z.string().nullable().describe("Null on the last page.") })
@@ -69,7 +84,10 @@ export const problem = z
     detail: z.string().describe("For people: Chinese, or English with `Accept-Language: en`."),
     code: z.string().describe("For programs: `room_taken`, `not_allowed`, `bad_input` and so on."),
     data: z.record(z.string(), z.unknown()).describe("The values that `detail` names."),
-    errors: z.array(z.object({ field: z.string(), detail: z.string() })).optional().describe("Where the input is wrong."),
+    errors: z
+      .array(z.object({ field: z.string(), detail: z.string() }))
+      .optional()
+      .describe("Where the input is wrong."),
   })
   .meta({ id: "Problem", description: "A refusal after RFC 9457." })
 export type Fault = { field: string; detail: string }

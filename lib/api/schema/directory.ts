@@ -47,7 +47,9 @@ export const batchResult = z.object({
   created: z.int(),
   updated: z.int(),
   unchanged: z.int(),
-  people: z.array(z.object({ id: z.string(), externalId: z.string(), result: z.enum(["created", "updated", "unchanged"]) })),
+  people: z.array(
+    z.object({ id: z.string(), externalId: z.string(), result: z.enum(["created", "updated", "unchanged"]) }),
+  ),
 })
 
 export const unitRow = z.object({

@@ -8,7 +8,9 @@ import { times } from "./rooms"
 
 export const eventRow = z.object({
   id: z.string(),
-  kind: z.string().describe("`event` for a session and the like, `meeting` for the frame of one small meeting, or `visit`."),
+  kind: z
+    .string()
+    .describe("`event` for a session and the like, `meeting` for the frame of one small meeting, or `visit`."),
   title: z.string(),
   shortTitle: z.string(),
   startsOn: isoDate,

@@ -4,6 +4,7 @@ import { idInput } from "@/lib/events/schema"
 import { idOf, instant, instantInput, period, text, withExternalId, withRevision } from "./common"
 
 export const MOST_FREE_DAYS = 62
+export const USUAL_FREE_DAYS = 14
 
 export const roomRow = z.object({
   id: z.string(),
@@ -22,17 +23,17 @@ export const roomRow = z.object({
   needsApproval: z.boolean(),
 })
 
-export const freeTimesAsk = z
-  .strictObject({
-    from: instantInput,
-    to: instantInput.describe(`At most ${MOST_FREE_DAYS} days after \`from\`.`),
-    minutes: z.coerce.number().int().min(1).max(MAX_BOOKING_MINUTES).default(1).describe("The shortest time of use."),
-  })
-  .refine(({ from, to }) => to > from && Number(to) - Number(from) <= MOST_FREE_DAYS * 86_400_000, {
-    path: ["to"],
-    message: `It must be after "from", by at most ${MOST_FREE_DAYS} days.`,
-  })
-export const freeTimes = z.object({ data: z.array(z.object({ startsAt: instant, endsAt: instant })) })
+export const freeTimesAsk = z.strictObject({
+  roomId: idInput.optional().describe("Only this room."),
+  from: instantInput.optional().describe("Now, if it is left out or has passed."),
+  to: instantInput
+    .optional()
+    .describe(`At most ${MOST_FREE_DAYS} days after \`from\`, and ${USUAL_FREE_DAYS} if it is left out.`),
+  minutes: z.coerce.number().int().min(1).max(MAX_BOOKING_MINUTES).default(1).describe("The shortest time of use."),
+})
+export const freeTimes = z.object({
+  data: z.array(z.object({ roomId: z.string(), startsAt: instant, endsAt: instant })),
+})
 
 export const bookingRow = z.object({
   id: z.string(),

@@ -65,7 +65,10 @@ export const newCarRequest = z.strictObject({
   shape: shape.optional(),
   at: instantInput.describe("When the riders want to leave, or with `arrive` when they must be there."),
   arrive: z.boolean().optional(),
-  backAt: instantInput.nullable().optional().describe("When they start back. Without a `shape` it makes the request a RETURN."),
+  backAt: instantInput
+    .nullable()
+    .optional()
+    .describe("When they start back. Without a `shape` it makes the request a RETURN."),
   riderIds: z.array(idInput).max(MOST_RIDERS).optional().describe("People of the directory."),
   groupName: text(40).optional().describe("Riders who are not in the directory."),
   groupCount: z.int().min(0).max(500).optional(),

@@ -34,10 +34,23 @@ const json = (schema: z.ZodType) => ({ "application/json": { schema } })
 const RETRY_AFTER = { "Retry-After": { description: "Seconds to wait.", schema: { type: "integer" } } } as const
 const idempotency = z.object({ "Idempotency-Key": z.string().min(1).max(LONGEST_KEY).optional() })
 
-function routeOf({ name, method, path, area, summary, description, query, body, answer, creates }: Operation): RouteConfig {
+function routeOf({
+  name,
+  method,
+  path,
+  area,
+  summary,
+  description,
+  query,
+  body,
+  answer,
+  creates,
+}: Operation): RouteConfig {
   const ids = [...path.matchAll(/\{(\w{1,20})\}/g)].map(([, id = ""]) => [id, z.string()] as const)
   const refusals = Object.keys(REFUSALS).map((status) => [status, { $ref: `#/components/responses/Refused_${status}` }])
-  const success = answer ? { [creates ? 201 : 200]: { description: "Done.", content: json(answer) } } : { 204: { description: "Done." } }
+  const success = answer
+    ? { [creates ? 201 : 200]: { description: "Done.", content: json(answer) } }
+    : { 204: { description: "Done." } }
   return {
     operationId: name,
     method: ({ GET: "get", POST: "post", PATCH: "patch", DELETE: "delete" } as const)[method],
@@ -66,7 +79,11 @@ function describe(): object {
   registry.registerComponent("securitySchemes", "token", { type: "http", scheme: "bearer" })
   const content = { "application/problem+json": { schema: { $ref: "#/components/schemas/Problem" } } }
   for (const [status, description] of Object.entries(REFUSALS))
-    registry.registerComponent("responses", `Refused_${status}`, { description, content, headers: status === "429" ? RETRY_AFTER : undefined })
+    registry.registerComponent("responses", `Refused_${status}`, {
+      description,
+      content,
+      headers: status === "429" ? RETRY_AFTER : undefined,
+    })
   for (const described of OPERATIONS) registry.registerPath(routeOf(described))
   for (const kind of webhookKind.options)
     registry.registerWebhook({

@@ -13,7 +13,10 @@ export async function setExternalIds(
   const own = { userId: actor.id, kind: table }
   const target = targetOf(table)
   const data = rows.flatMap(({ id, externalId }) => (externalId === null ? [] : { ...own, externalId, [target]: id }))
-  const replaced = [{ [target]: { in: rows.map(({ id }) => id) } }, { externalId: { in: data.map(({ externalId }) => externalId) } }]
+  const replaced = [
+    { [target]: { in: rows.map(({ id }) => id) } },
+    { externalId: { in: data.map(({ externalId }) => externalId) } },
+  ]
   const known = await tx.externalId.findMany({ where: { ...own, OR: replaced } })
   const wanted = new Map(rows.map(({ id, externalId }) => [externalId, id]))
   const stale = known.filter((row) => wanted.get(row.externalId) !== row[target]).map(({ externalId }) => externalId)

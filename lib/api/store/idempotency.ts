@@ -17,7 +17,12 @@ const keptAnswer = z.object({ status: z.int(), body: z.string(), headers: z.reco
  * that a server that dies in between leaves it in use and nothing is done twice. Refusals: idempotency_key_reused when `request`
  * differs from the first, and idempotency_key_in_use.
  */
-export async function once({ token, now }: Call, key: string, request: unknown, work: () => Promise<Answer>): Promise<Outcome<Answer>> {
+export async function once(
+  { token, now }: Call,
+  key: string,
+  request: unknown,
+  work: () => Promise<Answer>,
+): Promise<Outcome<Answer>> {
   const where = { tokenId: token.id, key }
   const fingerprint = createHash("sha256").update(JSON.stringify(request)).digest("hex")
   await db().apiCall.deleteMany({ where: { ...where, ...lapsedCalls(now) } })

@@ -44,7 +44,11 @@ const MOST_FAULTS = 20
 
 const faultsOf = (issues: readonly z.core.$ZodIssue[]): Fault[] =>
   issues
-    .flatMap((issue) => (issue.code === "unrecognized_keys" ? issue.keys.map((key) => ({ path: [...issue.path, key], message: "Unknown field." })) : [issue]))
+    .flatMap((issue) =>
+      issue.code === "unrecognized_keys"
+        ? issue.keys.map((key) => ({ path: [...issue.path, key], message: "Unknown field." }))
+        : [issue],
+    )
     .slice(0, MOST_FAULTS)
     .map(({ path, message }) => ({ field: path.join(".").slice(0, 200), detail: message }))
 
@@ -54,9 +58,11 @@ export function operation<Query = undefined, Body = undefined>({ run, ...spec }:
   const whole = z.object({ query, body: spec.body ?? z.undefined().optional() })
   const read: Operation["read"] = (search, body) => {
     const parsed = whole.safeParse({ query: search, body })
-    if (!parsed.success) return { faults: faultsOf(parsed.error.issues.map((issue) => ({ ...issue, path: issue.path.slice(1) }))) }
+    if (!parsed.success)
+      return { faults: faultsOf(parsed.error.issues.map((issue) => ({ ...issue, path: issue.path.slice(1) }))) }
     const fields = unstorable(parsed.data.body).slice(0, MOST_FAULTS)
-    if (fields.length > 0) return { faults: fields.map((field) => ({ field, detail: "It has a character that cannot be stored." })) }
+    if (fields.length > 0)
+      return { faults: fields.map((field) => ({ field, detail: "It has a character that cannot be stored." })) }
     // The two schemas of the spec have read it.
     const input = parsed.data as { query: Query; body: Body }
     return { input, run: (call) => run({ ...call, ...input, search }) }

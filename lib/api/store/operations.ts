@@ -46,6 +46,7 @@ const PATHS = [...new Set(OPERATIONS.map(({ path }) => path))]
 export function operationsAt(path: string): { operations: readonly Operation[]; ids: string[] } {
   const given = path.split("/")
   const fits = (part: string, at: number): boolean => (isId(part) ? given[at] !== "" : part === given[at])
-  const { parts = [], operations = [] } = PATHS.find((known) => known.parts.length === given.length && known.parts.every(fits)) ?? {}
+  const { parts = [], operations = [] } =
+    PATHS.find((known) => known.parts.length === given.length && known.parts.every(fits)) ?? {}
   return { operations, ids: given.filter((_, at) => isId(parts[at] ?? "")).map(decodeURIComponent) }
 }

@@ -11,20 +11,30 @@ type About = { readonly summary: string; readonly description?: string }
 type Input = { readonly externalId?: string | null | undefined; readonly [field: string]: unknown }
 
 /** Refuses an id of the caller's that names another row than `id`. */
-async function checkExternalId(of: Collection, { actor }: Call, { externalId }: Input, id?: string): Promise<Outcome<null>> {
+async function checkExternalId(
+  of: Collection,
+  { actor }: Call,
+  { externalId }: Input,
+  id?: string,
+): Promise<Outcome<null>> {
   const other = externalId ? (await rowIdsOf(actor, of.table, [externalId])).get(externalId) : undefined
   return other && other !== id ? refuse({ code: "external_id_taken", externalId, id: other }) : accept(null)
 }
 
 /** The usual operations of a collection. Each write answers with the row as it is afterwards. */
 export function resource<Row extends { id: string }>(of: Collection<Row>) {
-  const { area, path, names: [single, plural] } = of
+  const {
+    area,
+    path,
+    names: [single, plural],
+  } = of
   const ownId = of.hasExternalIds ? { externalId: z.string().nullable().describe("The id in your own system.") } : {}
   const answer = of.row.extend(ownId).meta({ id: single })
   const ofRow = { area, path: `${path}/{id}`, answer }
   const { externalId, ...usual } = listing.shape
   const named = async (call: Call, id: string, input: Input): Promise<Outcome<Row>> => {
-    if (input.externalId !== undefined) await setExternalIds(db(), call.actor, of.table, [{ id, externalId: input.externalId }])
+    if (input.externalId !== undefined)
+      await setExternalIds(db(), call.actor, of.table, [{ id, externalId: input.externalId }])
     return readOne(of, call, id)
   }
   const reads = [
@@ -39,13 +49,23 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
       answer: listOf(answer),
       run: (call) => readList(of, call, listing.parse(call.search), of.filter.parse(call.search)),
     }),
-    operation({ ...ofRow, name: `get${single}`, method: "GET", summary: "Read one by its id", run: (call) => readOne(of, call, call.id) }),
+    operation({
+      ...ofRow,
+      name: `get${single}`,
+      method: "GET",
+      summary: "Read one by its id",
+      run: (call) => readOne(of, call, call.id),
+    }),
   ]
   return {
     reads,
     answer,
     /** `write` returns the id of the new row. */
-    create: <Body extends Input>(about: About, body: z.ZodType<Body>, write: (call: Call, body: Body) => Promise<Outcome<string>>): Operation =>
+    create: <Body extends Input>(
+      about: About,
+      body: z.ZodType<Body>,
+      write: (call: Call, body: Body) => Promise<Outcome<string>>,
+    ): Operation =>
       operation({
         ...about,
         name: `create${single}`,
@@ -56,10 +76,16 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
         answer,
         creates: true,
         run: (call) =>
-          andThen(checkExternalId(of, call, call.body), () => andThen(write(call, call.body), (id) => named(call, id, call.body))),
+          andThen(checkExternalId(of, call, call.body), () =>
+            andThen(write(call, call.body), (id) => named(call, id, call.body)),
+          ),
       }),
     /** `write` is not called for a change of the external id alone. */
-    update: <Body extends Input>(about: About, body: z.ZodType<Body>, write: (call: Call, body: Body, row: Row) => Promise<Outcome<unknown>>): Operation =>
+    update: <Body extends Input>(
+      about: About,
+      body: z.ZodType<Body>,
+      write: (call: Call, body: Body, row: Row) => Promise<Outcome<unknown>>,
+    ): Operation =>
       operation({
         ...about,
         ...ofRow,
@@ -76,7 +102,11 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
         },
       }),
     /** "cancel" keeps the row as a record and answers with it. "delete" answers 204. */
-    remove: (verb: "cancel" | "delete", about: About, write: (call: Call, row: Row) => Promise<Outcome<unknown>>): Operation =>
+    remove: (
+      verb: "cancel" | "delete",
+      about: About,
+      write: (call: Call, row: Row) => Promise<Outcome<unknown>>,
+    ): Operation =>
       operation({
         ...about,
         ...ofRow,

@@ -43,14 +43,19 @@ function searchOf({ searchParams }: URL): Outcome<Record<string, string>> {
 
 async function bodyOf(request: Request, { body }: Operation): Promise<Outcome<unknown>> {
   if (!body) return accept(undefined)
-  if (!/^application\/(?:[\w.-]{1,40}\+)?json\b/i.test(request.headers.get("content-type") ?? "")) return refuse({ code: "json_expected" })
+  if (!/^application\/(?:[\w.-]{1,40}\+)?json\b/i.test(request.headers.get("content-type") ?? ""))
+    return refuse({ code: "json_expected" })
   const parsed = parseJson(new Uint8Array(await request.arrayBuffer()), JSON_LIMITS)
   return parsed.ok ? accept(parsed.value.value) : parsed
 }
 
 /** Private fields leave the product like a file, so the audit log has a line for every hour in which a token may have read them. */
 const recordPrivateReading = ({ actor, token, now }: Call): Promise<void> =>
-  recordHandOutOnce(actor, { action: "token.read", subject: { kind: "token", id: token.id, title: token.name }, people: [], version: null }, now)
+  recordHandOutOnce(
+    actor,
+    { action: "token.read", subject: { kind: "token", id: token.id, title: token.name }, people: [], version: null },
+    now,
+  )
 
 async function answerCall(request: Request, url: URL, found: Operation, call: Call): Promise<Answer> {
   const { area, method, creates, answer } = found
@@ -62,7 +67,11 @@ async function answerCall(request: Request, url: URL, found: Operation, call: Ca
   if (!body.ok) return problemOf(request, body.refusal)
   const ready = found.read(search.value, body.value)
   if ("faults" in ready)
-    return problemOf(request, { code: "bad_input", fields: ready.faults.map(({ field }) => field) }, { errors: ready.faults })
+    return problemOf(
+      request,
+      { code: "bad_input", fields: ready.faults.map(({ field }) => field) },
+      { errors: ready.faults },
+    )
   const work = async (): Promise<Answer> => {
     const outcome = await ready.run(call)
     if (!outcome.ok) return problemOf(request, outcome.refusal)
@@ -72,7 +81,8 @@ async function answerCall(request: Request, url: URL, found: Operation, call: Ca
   if (method === "GET") return work()
   const key = request.headers.get("idempotency-key")
   if (key === null) return inTurnOf(call.actor.id, work)
-  if (key === "" || key.length > LONGEST_KEY) return problemOf(request, { code: "bad_input", fields: ["Idempotency-Key"] })
+  if (key === "" || key.length > LONGEST_KEY)
+    return problemOf(request, { code: "bad_input", fields: ["Idempotency-Key"] })
   const done = await inTurnOf(call.actor.id, () => once(call, key, [method, url.pathname, ready.input], work))
   return done.ok ? done.value : problemOf(request, done.refusal)
 }
@@ -101,9 +111,16 @@ async function respond(request: Request): Promise<Response> {
   const caller = await callerIn(request, now)
   if (!caller.ok) return responseOf(problemOf(request, caller.refusal), { "WWW-Authenticate": "Bearer" })
   const { allowed, remaining, seconds } = allowanceOf(caller.value.token.id, performance.now())
-  const rate = { "RateLimit-Limit": `${REQUESTS_A_MINUTE}`, "RateLimit-Remaining": `${remaining}`, "RateLimit-Reset": `${seconds}` }
+  const rate = {
+    "RateLimit-Limit": `${REQUESTS_A_MINUTE}`,
+    "RateLimit-Remaining": `${remaining}`,
+    "RateLimit-Reset": `${seconds}`,
+  }
   if (!allowed)
-    return responseOf(problemOf(request, { code: "rate_limited", most: REQUESTS_A_MINUTE, seconds }), { ...rate, "Retry-After": `${seconds}` })
+    return responseOf(problemOf(request, { code: "rate_limited", most: REQUESTS_A_MINUTE, seconds }), {
+      ...rate,
+      "Retry-After": `${seconds}`,
+    })
   // A program's requests take turns with each other, and not with the pages of its account.
   await askedBy(`api ${caller.value.actor.id}`)
   const [id = "", partId = ""] = ids

@@ -65,37 +65,45 @@ async function mayName(tx: Tx, actor: Actor, { riderIds, payer }: Wish, before?:
 
 /** Makes or changes a request from the form. Refuses car_request_changed, car_request_known, and as `makeRequest` and `changeRequest`. */
 export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
-  withCars(actor, maySeeTrips, async (tx, rule): Promise<Outcome<{ requestId: string; day: string; toCall: string[] }>> => {
-    const before = form.requestId ? await requestById(tx, form.requestId) : undefined
-    if (form.requestId && !(before && mayChangeRequest(actor, rule, before)))
-      return refuse({ code: "no_such_car_request" })
-    if (before && before.revision !== form.revision) return refuse({ code: "car_request_changed" })
-    const meeting = form.meetingId && !before ? await meetingFor(tx, actor, form.meetingId) : undefined
-    if (meeting === null) return refuse({ code: "no_such_meeting" })
-    const journey = await journeyFor(tx, actor, form, before)
-    if (!journey.ok) return journey
-    const payer = payerOf(form.payer, form.riderIds)
-    if (payer === undefined) return refuse({ code: "bad_input", fields: ["payer"] })
-    const wish = { ...journey.value, ...pick(form, ["riderIds", "groupName", "groupCount", "contact", "alone"]), payer }
-    if (!(await mayName(tx, actor, wish, before))) return refuse({ code: "no_such_person" })
-    if (before) {
-      // Whoever changes a request for a meeting has seen where and when that is.
-      const slot = (await slotsOf(tx, [before.meetingId])).get(before.meetingId)
-      const changed = await changeRequest(
-        tx,
-        actor,
-        { ...wish, requestId: before.id, originKey: slot && slotKey(slot) },
-        now,
-      )
-      return changed.ok ? accept({ requestId: before.id, day: form.day, ...changed.value }) : changed
-    }
-    if (await isAskedAlready(tx, wish)) return refuse({ code: "car_request_known" })
-    const origin = meeting
-      ? { originKind: "meeting", originKey: slotKey(meeting.slot), meetingId: form.meetingId }
-      : { originKind: form.origin }
-    const made = await makeRequest(tx, actor, { ...wish, ...origin }, now)
-    return made.ok ? accept({ ...made.value, day: form.day, toCall: [] }) : made
-  })
+  withCars(
+    actor,
+    maySeeTrips,
+    async (tx, rule): Promise<Outcome<{ requestId: string; day: string; toCall: string[] }>> => {
+      const before = form.requestId ? await requestById(tx, form.requestId) : undefined
+      if (form.requestId && !(before && mayChangeRequest(actor, rule, before)))
+        return refuse({ code: "no_such_car_request" })
+      if (before && before.revision !== form.revision) return refuse({ code: "car_request_changed" })
+      const meeting = form.meetingId && !before ? await meetingFor(tx, actor, form.meetingId) : undefined
+      if (meeting === null) return refuse({ code: "no_such_meeting" })
+      const journey = await journeyFor(tx, actor, form, before)
+      if (!journey.ok) return journey
+      const payer = payerOf(form.payer, form.riderIds)
+      if (payer === undefined) return refuse({ code: "bad_input", fields: ["payer"] })
+      const wish = {
+        ...journey.value,
+        ...pick(form, ["riderIds", "groupName", "groupCount", "contact", "alone"]),
+        payer,
+      }
+      if (!(await mayName(tx, actor, wish, before))) return refuse({ code: "no_such_person" })
+      if (before) {
+        // Whoever changes a request for a meeting has seen where and when that is.
+        const slot = (await slotsOf(tx, [before.meetingId])).get(before.meetingId)
+        const changed = await changeRequest(
+          tx,
+          actor,
+          { ...wish, requestId: before.id, originKey: slot && slotKey(slot) },
+          now,
+        )
+        return changed.ok ? accept({ requestId: before.id, day: form.day, ...changed.value }) : changed
+      }
+      if (await isAskedAlready(tx, wish)) return refuse({ code: "car_request_known" })
+      const origin = meeting
+        ? { originKind: "meeting", originKey: slotKey(meeting.slot), meetingId: form.meetingId }
+        : { originKind: form.origin }
+      const made = await makeRequest(tx, actor, { ...wish, ...origin }, now)
+      return made.ok ? accept({ ...made.value, day: form.day, toCall: [] }) : made
+    },
+  )
 
 /** Runs `work` on a request as the actor has seen it. One that they may not touch reads as not found. */
 const withRequest = (

@@ -57,6 +57,8 @@ const TO_TEST = [
   "knip",
   "highs",
   "node-ical",
+  "oazapfts",
+  "@oazapfts/runtime",
   "oidc-provider",
   "oxc-parser",
   "playwright-core",

@@ -101,7 +101,7 @@ export const updatePerson = (actor: Actor, ask: z.output<typeof updatePersonAsk>
     return accept(null)
   })
 
-/** Deletes a person with their memberships. Refusals: no_such_person, and person_in_use when anything else needs them. */
+/** Deletes a person with their memberships. Refusals: no_such_person, and person_has_records when anything else needs them. */
 export const deletePerson = (actor: Actor, personId: string) =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!(await personFor(actor, personId, tx))) return refuse({ code: "no_such_person" })
@@ -112,7 +112,7 @@ export const deletePerson = (actor: Actor, personId: string) =>
       if (!body.ok) return body
       for (const member of members) await dropMember(tx, actor, body.value, member)
     }
-    return (await tx.person.count({ where: { id: personId } })) > 0 ? refuse({ code: "person_in_use" }) : accept(null)
+    return (await tx.person.count({ where: { id: personId } })) > 0 ? refuse({ code: "person_has_records" }) : accept(null)
   })
 
 /** Records that the actor has seen a person's whole phone number, where the office masks numbers in lists. */

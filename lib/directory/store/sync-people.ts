@@ -36,14 +36,20 @@ type Line = { id: string; before?: Person; details: Given; changes: boolean }
 /** The namesake who is meant: the one with the same phone, or else the only one of the same unit whose phone does not say otherwise. */
 function meantBy({ phone, unit }: Given, namesakes: readonly Person[]): Person | undefined {
   const colleagues = namesakes.filter((other) => unit && other.unit === unit && !(phone && other.phone))
-  return namesakes.find((other) => phone && other.phone === phone) ?? (colleagues.length === 1 ? colleagues[0] : undefined)
+  return (
+    namesakes.find((other) => phone && other.phone === phone) ?? (colleagues.length === 1 ? colleagues[0] : undefined)
+  )
 }
 
 async function linesOf(tx: Tx, actor: Actor, { rows, spokenFor }: SyncAsk): Promise<Outcome<Line[]>> {
   const ids = rows.flatMap(({ personId }) => personId ?? [])
   const stored = await tx.person.findMany({ where: { id: { in: ids }, AND: await joinablePersons(tx, actor) } })
   const byId = new Map(stored.map((person) => [person.id, person]))
-  const named = await personsNamed(tx, actor, rows.map(({ details }) => details.name))
+  const named = await personsNamed(
+    tx,
+    actor,
+    rows.map(({ details }) => details.name),
+  )
   const byName = groupedBy(named, ({ name }) => nameKey(name))
   const taken = new Set(await spokenFor(named.map(({ id }) => id)))
   const phones = new Set(named.map(({ name, phone }) => `${name} ${phone}`))
@@ -82,17 +88,28 @@ export async function syncPersons(tx: Tx, actor: Actor, ask: SyncAsk): Promise<O
   const changed = lines.flatMap(({ id, before, details, changes }) =>
     before && changes ? { personId: id, before: personData(before), change: details } : [],
   )
-  const readOnly = await readOnlyPersons(tx, actor, changed.map(({ personId }) => personId))
+  const readOnly = await readOnlyPersons(
+    tx,
+    actor,
+    changed.map(({ personId }) => personId),
+  )
   const row = lines.findIndex(({ id }) => readOnly.has(id))
   if (row >= 0) return refuse({ code: "details_elsewhere", name: lines[row]?.before?.name, row })
   await writeDetailsOfAll(tx, actor, changed)
   const fresh = lines.filter(({ before }) => !before)
-  await tx.person.createMany({ data: fresh.map(({ id, details }) => ({ ...personData(BLANK_PERSON), ...details, id })) })
+  await tx.person.createMany({
+    data: fresh.map(({ id, details }) => ({ ...personData(BLANK_PERSON), ...details, id })),
+  })
   const members = chosen
-    ? await tx.bodyMember.findMany({ where: { bodyId: ask.bodyId, personId: { in: lines.map(({ id }) => id) } }, select: { personId: true } })
+    ? await tx.bodyMember.findMany({
+        where: { bodyId: ask.bodyId, personId: { in: lines.map(({ id }) => id) } },
+        select: { personId: true },
+      })
     : []
   const memberIds = new Set(members.map(({ personId }) => personId))
-  const joining = new Map((chosen ? lines : fresh).filter(({ id }) => !memberIds.has(id)).map(({ id, details }) => [id, details.name]))
+  const joining = new Map(
+    (chosen ? lines : fresh).filter(({ id }) => !memberIds.has(id)).map(({ id, details }) => [id, details.name]),
+  )
   if (joining.size > 0) {
     const body = chosen ?? (await otherContacts(tx, actor))
     if (!body.ok) return body
@@ -101,6 +118,9 @@ export async function syncPersons(tx: Tx, actor: Actor, ask: SyncAsk): Promise<O
     if (!added.ok) return added
   }
   return accept(
-    lines.map(({ id, before, changes }) => ({ id, result: before ? (changes || joining.has(id) ? "updated" : "unchanged") : "created" })),
+    lines.map(({ id, before, changes }) => ({
+      id,
+      result: before ? (changes || joining.has(id) ? "updated" : "unchanged") : "created",
+    })),
   )
 }

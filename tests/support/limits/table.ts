@@ -1,5 +1,7 @@
 import { UPLOAD_MB } from "@/components/ui/upload-limit"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/accounts/rules/throttle"
+import * as api from "@/lib/api/schema/common"
+import { MOST_IN_BATCH } from "@/lib/api/schema/directory"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/bookings/schema"
 import { MOST_BUS_SEATS, MOST_BUSES } from "@/lib/buses/schema/asks"
 import { MOST_IMPORTED_ROWS } from "@/lib/car-accounts/rules/import/fields"
@@ -49,6 +51,7 @@ import { MOST_FILES as MOST_DROPPED } from "@/lib/start/schema"
 import { MOST_ITEMS } from "@/lib/tasks/rules/template-table"
 import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
 import { MOST_TASKS } from "@/lib/tasks/store/write"
+import { MOST_TOKENS } from "@/lib/tokens/schema"
 import { KEPT_ROWS_MB } from "@/lib/undo-steps/schema/removed"
 import { MOST_RECEIPT_LINES } from "@/lib/units/queries/units"
 import { MAX_ROW, MAX_SEATS } from "@/lib/venues/rules/check/limits"
@@ -208,6 +211,12 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "Files in a form of the office", size: `${UPLOAD_MB} MB together` },
     { input: "A form of a page that needs no session", size: size(LARGEST_FORM) },
+    {
+      input: "A request to the API",
+      size: size(api.LARGEST_BODY),
+      rows: n`${api.LARGEST_PAGE} rows in a page, ${MOST_IN_BATCH} people in a batch`,
+      rate: `${api.REQUESTS_A_MINUTE} a minute for a token; ${MOST_TOKENS} tokens for an account`,
+    },
     { input: "A form of a personal link", rate: `${PER_MINUTE} a minute for a person` },
     {
       input: "Signing in",

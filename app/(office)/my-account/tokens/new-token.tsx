@@ -34,7 +34,15 @@ export function NewToken() {
             <CheckField key={area} name="areas[]" value={area} label={t(`area.${area}`)} />
           ))}
         </FieldGroup>
-        <TextField name="days" type="number" label={t("days")} hint={t("daysHint")} defaultValue={365} min={1} max={MOST_TOKEN_DAYS} />
+        <TextField
+          name="days"
+          type="number"
+          label={t("days")}
+          hint={t("daysHint")}
+          defaultValue={365}
+          min={1}
+          max={MOST_TOKEN_DAYS}
+        />
       </FormDialog>
       <Dialog open={token !== ""} onClose={() => setToken("")} title={t("made")} lead={t("shownOnce")}>
         <div className="flex flex-col items-start gap-3">

@@ -30,7 +30,10 @@ export default async function TokensPage() {
   const seesAll = maySeeAllTokens(actor)
   const rows = tokens.map((token) => {
     const areas = TOKEN_AREAS.filter((area) => token.areas.includes(area)).map((area) => t(`area.${area}`))
-    const rights = [t(token.writes ? "readsAndWrites" : "readsOnly"), ...(token.privateFields ? [t("withPrivate")] : [])]
+    const rights = [
+      t(token.writes ? "readsAndWrites" : "readsOnly"),
+      ...(token.privateFields ? [t("withPrivate")] : []),
+    ]
     const ended = token.user.disabledAt ? t("accountDisabled") : hasExpired(token, clock.now()) ? t("expired") : ""
     const cells = [
       <b key="name" className="font-medium">
@@ -63,7 +66,15 @@ export default async function TokensPage() {
     ]
     return { key: token.id, cells }
   })
-  const columns = [t("name"), ...(seesAll ? [t("account")] : []), t("rights"), t("areas"), t("lastUse"), t("validity"), t("do")]
+  const columns = [
+    t("name"),
+    ...(seesAll ? [t("account")] : []),
+    t("rights"),
+    t("areas"),
+    t("lastUse"),
+    t("validity"),
+    t("do"),
+  ]
   return (
     <>
       <PageHead title={t("title")} lead={t("lead")} actions={<NewToken />} />

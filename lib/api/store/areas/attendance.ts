@@ -12,39 +12,61 @@ import { attendanceAt, placeIn, receipts } from "../../queries/attendance"
 import { readOne } from "../../queries/collection"
 import { meetings } from "../../queries/meetings"
 import { pageOfRows } from "../../rules/cursor"
-import { attendanceRow, type NewReceipt, newCheckIn, newDecision, newReceipt, voidCheckInAsk } from "../../schema/attendance"
+import {
+  attendanceRow,
+  type NewReceipt,
+  newCheckIn,
+  newDecision,
+  newReceipt,
+  voidCheckInAsk,
+} from "../../schema/attendance"
 import { pageOf, paging } from "../../schema/common"
 import { andThen, type Call, type Operation, operation } from "../operation"
 import { resource } from "../resource"
 
 /** Enters what somebody has said, as the answer to the newest notice that asks it of them, or else by itself. */
-async function enterReceipt(call: Call, { personId, meetingId, eventId = "", day, ...fields }: NewReceipt): Promise<Outcome<string>> {
+async function enterReceipt(
+  call: Call,
+  { personId, meetingId, eventId = "", day, ...fields }: NewReceipt,
+): Promise<Outcome<string>> {
   const { actor, now } = call
   const meeting = meetingId ? await readOne(meetings, call, meetingId) : null
   if (meeting && !meeting.ok) return meeting
   // A small meeting is the whole of its event.
-  const part: LeavePart = meetingId && !meeting?.value.small ? { part: "meeting", meetingId } : day ? { part: "day", day } : { part: "event" }
-  return inEventAs(actor, meeting?.value.eventId ?? eventId, maySendNotices, async (tx, event): Promise<Outcome<string>> => {
-    const scope = scopeOfPart(part, event)
-    if (!scope) return refuse({ code: "no_such_day" })
-    const place = await tx.participation.findFirst({ where: { eventId: event.id, personId }, select: { id: true } })
-    const person = place && (await lockPresence(tx, event.id, place.id))
-    if (!person) return refuse({ code: "no_such_person" })
-    const asking = [
-      ...(part.part === "event" ? [{ asksAbout: "EVENT" as const }] : []),
-      ...(meetingId ? [{ asksAbout: "MEETING" as const, meetingId }] : []),
-    ]
-    const copy =
-      asking.length > 0 &&
-      (await tx.noticeRecipient.findFirst({ where: { participationId: person.id, notice: { wantsAnswer: true, OR: asking } }, orderBy: { id: "desc" } }))
-    const entered = copy
-      ? await enterAnswerIn(tx, actor, copy.id, fields, now)
-      : await sayPresence(tx, actor, person, { about: { ...scope, noticeId: null }, fields, seenVersion: null }, now)
-    return entered.ok ? accept(entered.value.presenceId) : entered
-  })
+  const part: LeavePart =
+    meetingId && !meeting?.value.small ? { part: "meeting", meetingId } : day ? { part: "day", day } : { part: "event" }
+  return inEventAs(
+    actor,
+    meeting?.value.eventId ?? eventId,
+    maySendNotices,
+    async (tx, event): Promise<Outcome<string>> => {
+      const scope = scopeOfPart(part, event)
+      if (!scope) return refuse({ code: "no_such_day" })
+      const place = await tx.participation.findFirst({ where: { eventId: event.id, personId }, select: { id: true } })
+      const person = place && (await lockPresence(tx, event.id, place.id))
+      if (!person) return refuse({ code: "no_such_person" })
+      const asking = [
+        ...(part.part === "event" ? [{ asksAbout: "EVENT" as const }] : []),
+        ...(meetingId ? [{ asksAbout: "MEETING" as const, meetingId }] : []),
+      ]
+      const copy =
+        asking.length > 0 &&
+        (await tx.noticeRecipient.findFirst({
+          where: { participationId: person.id, notice: { wantsAnswer: true, OR: asking } },
+          orderBy: { id: "desc" },
+        }))
+      const entered = copy
+        ? await enterAnswerIn(tx, actor, copy.id, fields, now)
+        : await sayPresence(tx, actor, person, { about: { ...scope, noticeId: null }, fields, seenVersion: null }, now)
+      return entered.ok ? accept(entered.value.presenceId) : entered
+    },
+  )
 }
 
-async function checkIn(call: Call, { personId, kind, at, reason }: z.output<typeof newCheckIn>): Promise<Outcome<unknown>> {
+async function checkIn(
+  call: Call,
+  { personId, kind, at, reason }: z.output<typeof newCheckIn>,
+): Promise<Outcome<unknown>> {
   const { actor, id: meetingId, now } = call
   const meeting = await readOne(meetings, call, meetingId)
   if (!meeting.ok) return meeting
@@ -81,7 +103,8 @@ export const attendanceOperations: readonly Operation[] = [
     summary: "Approve or refuse leave or a substitute",
     body: newDecision,
     answer: receipt.answer,
-    run: (call) => andThen(decidePresence(call.actor, call.id, call.body, call.now), () => readOne(receipts, call, call.id)),
+    run: (call) =>
+      andThen(decidePresence(call.actor, call.id, call.body, call.now), () => readOne(receipts, call, call.id)),
   }),
   operation({
     name: "listAttendance",
@@ -91,7 +114,10 @@ export const attendanceOperations: readonly Operation[] = [
     summary: "List who was expected at a published meeting, and who came",
     query: z.strictObject(paging.shape),
     answer: pageOf(attendanceRow),
-    run: (call) => andThen(attendanceAt(call, call.id, call.now), (rows) => pageOfRows(rows, ({ personId }) => personId, call.query)),
+    run: (call) =>
+      andThen(attendanceAt(call, call.id, call.now), (rows) =>
+        pageOfRows(rows, ({ personId }) => personId, call.query),
+      ),
   }),
   operation({
     name: "createCheckIn",

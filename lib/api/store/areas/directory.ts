@@ -31,7 +31,12 @@ const units = collection({
     const seen = new Map((await unitsFor(actor)).map((unit) => [unit.name, unit]))
     await keepUnits([...seen.keys()])
     const rows = await db().unit.findMany({ ...slice, where: { ...slice.where, name: { in: [...seen.keys()] } } })
-    return rows.map(({ id, name, shortName }) => ({ id, name, shortName, liaisonId: seen.get(name)?.liaison?.personId ?? null }))
+    return rows.map(({ id, name, shortName }) => ({
+      id,
+      name,
+      shortName,
+      liaisonId: seen.get(name)?.liaison?.personId ?? null,
+    }))
   },
 })
 
@@ -43,20 +48,32 @@ const listOf = (id: string | null | undefined): string[] => (id ? [id] : [])
 export const directoryOperations: readonly Operation[] = [
   ...person.reads,
   person.create(
-    { summary: "Enter a person", description: "A name that the directory has is refused (409), unless `namesake` is set." },
+    {
+      summary: "Enter a person",
+      description: "A name that the directory has is refused (409), unless `namesake` is set.",
+    },
     shapes.newPerson,
     async ({ actor }, body) => {
       const added = await addPerson(actor, addPersonAsk.parse({ sex: null, ...body }))
       return added.ok ? accept(added.value.personId) : added
     },
   ),
-  person.update({ summary: "Change a person" }, shapes.personChange, async ({ actor, id }, { externalId: _, ...change }) => {
-    const before = await personFor(actor, id)
-    return before ? updatePerson(actor, { ...personData(before), ...change, personId: id }) : refuse({ code: "no_such_person" })
-  }),
+  person.update(
+    { summary: "Change a person" },
+    shapes.personChange,
+    async ({ actor, id }, { externalId: _, ...change }) => {
+      const before = await personFor(actor, id)
+      return before
+        ? updatePerson(actor, { ...personData(before), ...change, personId: id })
+        : refuse({ code: "no_such_person" })
+    },
+  ),
   person.remove(
     "delete",
-    { summary: "Delete a person", description: "Somebody with meetings or other records stays (409). End their membership instead." },
+    {
+      summary: "Delete a person",
+      description: "Somebody with meetings or other records stays (409). End their membership instead.",
+    },
     ({ actor, id }) => deletePerson(actor, id),
   ),
   operation({
@@ -79,31 +96,57 @@ export const directoryOperations: readonly Operation[] = [
     return saved.ok ? accept((await db().unit.findUniqueOrThrow({ where: { name } })).id) : saved
   }),
   unit.update(
-    { summary: "Change a unit", description: "A new name goes to all its people. That of another unit is refused (409)." },
+    {
+      summary: "Change a unit",
+      description: "A new name goes to all its people. That of another unit is refused (409).",
+    },
     shapes.newUnit.partial(),
     async ({ actor, id }, change, before) => {
       const { name, shortName, liaisonId } = { ...before, ...change }
-      const isTaken = name !== before.name && ((await unitFor(actor, name)) || (await db().unit.count({ where: { name, NOT: { id } } })) > 0)
+      const isTaken =
+        name !== before.name &&
+        ((await unitFor(actor, name)) || (await db().unit.count({ where: { name, NOT: { id } } })) > 0)
       if (isTaken) return refuse({ code: "unit_known", name })
-      const saveFrom = (known: string) => saveUnit(actor, { before: known, name, shortName, liaisonIds: listOf(liaisonId) })
+      const saveFrom = (known: string) =>
+        saveUnit(actor, { before: known, name, shortName, liaisonIds: listOf(liaisonId) })
       const saved = await saveFrom(before.name)
       // Renaming empties nothing.
       const empties = (before.shortName && !shortName) || (before.liaisonId && !liaisonId)
       return saved.ok && name !== before.name && empties ? saveFrom(name) : saved
     },
   ),
-  unit.remove("delete", { summary: "Delete a unit that has no people" }, ({ actor }, { name }) => deleteUnit(actor, { name })),
+  unit.remove("delete", { summary: "Delete a unit that has no people" }, ({ actor }, { name }) =>
+    deleteUnit(actor, { name }),
+  ),
 
   ...resource(bodies).reads,
   ...membership.reads,
-  membership.create({ summary: "Make a person a member of a body" }, shapes.newMembership, async ({ actor }, { personId, ...body }) => {
-    const ask = addMembersAsk.parse({ ...body, personIds: [personId], fromDay: body.fromDay ?? "" })
-    const added = await addMembers(actor, ask)
-    if (!added.ok) return added
-    return accept((await db().bodyMember.findFirstOrThrow({ where: { bodyId: ask.bodyId, personId, fromDay: ask.fromDay } })).id)
-  }),
-  membership.update({ summary: "Change a membership, or end it with `untilDay`" }, shapes.membershipChange, ({ actor, id }, change, before) => {
-    const { fromDay, untilDay, role, rank, category, delegation } = { ...before, ...change }
-    return updateMember(actor, { memberId: id, fromDay: fromDay ?? "", untilDay: untilDay ?? "", role, rank, category, delegation })
-  }),
+  membership.create(
+    { summary: "Make a person a member of a body" },
+    shapes.newMembership,
+    async ({ actor }, { personId, ...body }) => {
+      const ask = addMembersAsk.parse({ ...body, personIds: [personId], fromDay: body.fromDay ?? "" })
+      const added = await addMembers(actor, ask)
+      if (!added.ok) return added
+      return accept(
+        (await db().bodyMember.findFirstOrThrow({ where: { bodyId: ask.bodyId, personId, fromDay: ask.fromDay } })).id,
+      )
+    },
+  ),
+  membership.update(
+    { summary: "Change a membership, or end it with `untilDay`" },
+    shapes.membershipChange,
+    ({ actor, id }, change, before) => {
+      const { fromDay, untilDay, role, rank, category, delegation } = { ...before, ...change }
+      return updateMember(actor, {
+        memberId: id,
+        fromDay: fromDay ?? "",
+        untilDay: untilDay ?? "",
+        role,
+        rank,
+        category,
+        delegation,
+      })
+    },
+  ),
 ]

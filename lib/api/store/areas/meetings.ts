@@ -31,14 +31,23 @@ async function small(actor: UserActor, id: string): Promise<Outcome<SmallMeeting
   return found ? accept(found) : refuse({ code: "not_small_meeting" })
 }
 
-async function correct(actor: UserActor, found: SmallMeeting, change: z.output<typeof meetingChange>, now: Date): Promise<Outcome<unknown>> {
+async function correct(
+  actor: UserActor,
+  found: SmallMeeting,
+  change: z.output<typeof meetingChange>,
+  now: Date,
+): Promise<Outcome<unknown>> {
   const form = await formOfMeeting(actor, found)
   const { id: meetingId, revision, startsAt, endsAt } = found.meeting
   const from = change.startsAt ?? startsAt
   const to = change.endsAt ?? endsAt
   const named = [...(change.personIds ?? []), ...(change.observerIds ?? [])]
-  const staying = (part: string): string[] => form.personIds.filter((id) => form.parts[id] === part && !named.includes(id))
-  const who = change.personIds || change.observerIds ? whoOf(change.personIds ?? staying("DEPUTY"), change.observerIds ?? staying("OBSERVER")) : form
+  const staying = (part: string): string[] =>
+    form.personIds.filter((id) => form.parts[id] === part && !named.includes(id))
+  const who =
+    change.personIds || change.observerIds
+      ? whoOf(change.personIds ?? staying("DEPUTY"), change.observerIds ?? staying("OBSERVER"))
+      : form
   if (change.chairId && !who.personIds.includes(change.chairId)) return CHAIR_ABSENT
   const ask = readInput(correctAsk, {
     ...form,
@@ -83,7 +92,14 @@ export const meetingOperations: readonly Operation[] = [
       const who = whoOf(personIds, observerIds)
       if (chairId && !fields.bodyId && !who.personIds.includes(chairId)) return CHAIR_ABSENT
       const times = formTimes(startsAt, endsAt, (await officeSettingsOf()).zone)
-      const ask = readInput(holdAsk, { ...fields, ...times, ...who, asListed: !fields.bodyId, chair: chairId, agenda: agenda.join("\n") })
+      const ask = readInput(holdAsk, {
+        ...fields,
+        ...times,
+        ...who,
+        asListed: !fields.bodyId,
+        chair: chairId,
+        agenda: agenda.join("\n"),
+      })
       const made = ask.ok ? await holdMeeting(actor, ask.value, now) : ask
       return made.ok ? accept(made.value.meetingId) : made
     },
@@ -95,8 +111,12 @@ export const meetingOperations: readonly Operation[] = [
   ),
   meeting.remove(
     "cancel",
-    { summary: "Call a small meeting off", description: "It stays as a record. Those who have had its notice are told." },
-    ({ actor, id, now }, { revision }) => andThen(small(actor, id), () => callOffMeeting(actor, { meetingId: id, revision }, now)),
+    {
+      summary: "Call a small meeting off",
+      description: "It stays as a record. Those who have had its notice are told.",
+    },
+    ({ actor, id, now }, { revision }) =>
+      andThen(small(actor, id), () => callOffMeeting(actor, { meetingId: id, revision }, now)),
   ),
   operation({
     name: "sendNotice",

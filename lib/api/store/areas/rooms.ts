@@ -6,7 +6,7 @@ import { updateBooking } from "@/lib/bookings/store/update"
 import { accept } from "@/lib/kernel/outcome"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { readInput } from "@/lib/platform/input"
-import { bookings, freeTimesIn, rooms } from "../../queries/rooms"
+import { bookings, freeTimesFor, rooms } from "../../queries/rooms"
 import { formTimes } from "../../rules/times"
 import { bookingChange, freeTimes, freeTimesAsk, newBooking } from "../../schema/rooms"
 import { type Operation, operation } from "../operation"
@@ -15,8 +15,17 @@ import { resource } from "../resource"
 type Wanted = { startsAt: Date | string; endsAt: Date | string; personIds?: string[]; optionalPersonIds?: string[] }
 
 /** The form of the page, filled in. */
-async function formOf({ startsAt, endsAt, personIds = [], optionalPersonIds = [], ...fields }: Wanted): Promise<object> {
-  const people = [...optionalPersonIds.map((personId) => ({ personId, required: false })), ...personIds.map((personId) => ({ personId }))]
+async function formOf({
+  startsAt,
+  endsAt,
+  personIds = [],
+  optionalPersonIds = [],
+  ...fields
+}: Wanted): Promise<object> {
+  const people = [
+    ...optionalPersonIds.map((personId) => ({ personId, required: false })),
+    ...personIds.map((personId) => ({ personId })),
+  ]
   return { ...fields, ...formTimes(new Date(startsAt), new Date(endsAt), (await officeSettingsOf()).zone), people }
 }
 
@@ -27,17 +36,20 @@ export const roomOperations: readonly Operation[] = [
   operation({
     name: "listFreeTimes",
     method: "GET",
-    path: "/rooms/{id}/free-times",
+    path: "/free-times",
     area: "rooms",
-    summary: "List the times at which a room can be booked",
-    description: "From now on, within its opening hours, and with time for setting up and clearing away.",
+    summary: "List the times at which rooms can be booked",
+    description: "Earliest first, within the opening hours, and with time for setting up and clearing away.",
     query: freeTimesAsk,
     answer: freeTimes,
-    run: ({ id, query, now }) => freeTimesIn(id, query, now),
+    run: ({ actor, query, now }) => freeTimesFor(actor, query, now),
   }),
   ...booking.reads,
   booking.create(
-    { summary: "Book a room", description: "A room that is taken is refused (409). One that needs approval is REQUESTED, and held meanwhile." },
+    {
+      summary: "Book a room",
+      description: "A room that is taken is refused (409). One that needs approval is REQUESTED, and held meanwhile.",
+    },
     newBooking,
     async ({ actor, now }, body) => {
       const ask = readInput(createBookingAsk, await formOf(body))

@@ -22,7 +22,9 @@ export const webhookOperations: readonly Operation[] = [
     run: async ({ actor }) => {
       const hooks = await webhooksFor(actor)
       if (!hooks) return refuse({ code: "not_allowed" })
-      return accept({ data: hooks.map((hook) => ({ ...pick(hook, ["id", "url", "name", "kinds"]), enabled: !hook.disabledAt })) })
+      return accept({
+        data: hooks.map((hook) => ({ ...pick(hook, ["id", "url", "name", "kinds"]), enabled: !hook.disabledAt })),
+      })
     },
   }),
   operation({

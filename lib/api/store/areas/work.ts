@@ -14,7 +14,11 @@ import type { Call, Operation } from "../operation"
 import { resource } from "../resource"
 
 /** Sends the form of the page. What `change` leaves out stays as in `before`. */
-async function submit({ actor, now }: Call, change: z.output<typeof carRequestChange> & { at: Date }, before?: CarRequest): Promise<Outcome<string>> {
+async function submit(
+  { actor, now }: Call,
+  change: z.output<typeof carRequestChange> & { at: Date },
+  before?: CarRequest,
+): Promise<Outcome<string>> {
   if (change.toId && change.toName) return refuse({ code: "bad_input", fields: ["toId", "toName"] })
   const { zone } = await officeSettingsOf()
   const { at, arrive = before?.arrive, backAt = before?.backAt ? fromMinutes(before.backAt) : null } = change
@@ -44,13 +48,18 @@ export const workOperations: readonly Operation[] = [
   ...resource(trips).reads,
   ...carRequest.reads,
   carRequest.create(
-    { summary: "Ask for a car", description: "It needs riders or a group. It is WAITING where the office wants it approved." },
+    {
+      summary: "Ask for a car",
+      description: "It needs riders or a group. It is WAITING where the office wants it approved.",
+    },
     newCarRequest,
     (call, body) => submit(call, body),
   ),
   carRequest.update({ summary: "Change a request for a car" }, carRequestChange, async (call, change, { at }) => {
     const before = await requestById(db(), call.id)
-    return before ? submit(call, { ...change, at: change.at ?? new Date(at) }, before) : refuse({ code: "no_such_car_request" })
+    return before
+      ? submit(call, { ...change, at: change.at ?? new Date(at) }, before)
+      : refuse({ code: "no_such_car_request" })
   }),
   carRequest.remove("cancel", { summary: "Cancel a request for a car" }, ({ actor, id, now }, { revision }) =>
     withdrawRequest(actor, { requestId: id, revision }, now),

@@ -1,0 +1,54 @@
+import { mayReadFollowUp } from "@/lib/follow-up/policy"
+import { supervisorsFor } from "@/lib/follow-up/queries/items"
+import { itemAsk, moveAsk } from "@/lib/follow-up/schema/asks"
+import { moveItem, openItem } from "@/lib/follow-up/store/items"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { readInput } from "@/lib/platform/input"
+import { readOne } from "../../queries/collection"
+import { followUpItems } from "../../queries/follow-up"
+import { newItem, newStep, supervisorList } from "../../schema/follow-up"
+import { andThen, type Operation, operation } from "../operation"
+import { resource } from "../resource"
+
+const item = resource(followUpItems)
+
+export const followUpOperations: readonly Operation[] = [
+  ...item.reads,
+  item.create(
+    { summary: "Open a follow-up item", description: "It needs a `unit` or an `ownerId`." },
+    newItem,
+    async ({ actor, now }, body) => {
+      const ask = readInput(itemAsk, { sourceKind: "other", supervisorId: actor.id, ...body, deadline: body.due })
+      const opened = ask.ok ? await openItem(actor, ask.value, now) : ask
+      return opened.ok ? accept(opened.value.id) : opened
+    },
+  ),
+  operation({
+    name: "createFollowUpStep",
+    method: "POST",
+    path: "/follow-up-items/{id}/steps",
+    area: "followUp",
+    summary: "Report progress, or enter any other step of an item",
+    description:
+      "Only its supervisor can `close` an item, and not one that they have reported `done`. `withdraw` ends one that was a mistake.",
+    body: newStep,
+    answer: item.answer,
+    creates: true,
+    run: (call) =>
+      andThen(readOne(followUpItems, call, call.id), () =>
+        andThen(readInput(moveAsk, { ...call.body, deadline: call.body.due, itemId: call.id }), (ask) =>
+          andThen(moveItem(call.actor, ask, call.now), () => readOne(followUpItems, call, call.id)),
+        ),
+      ),
+  }),
+  operation({
+    name: "listSupervisors",
+    method: "GET",
+    path: "/supervisors",
+    area: "followUp",
+    summary: "List the accounts that can supervise an item",
+    answer: supervisorList,
+    run: async ({ actor }) =>
+      mayReadFollowUp(actor) ? accept({ data: await supervisorsFor(actor) }) : refuse({ code: "not_allowed" }),
+  }),
+]
