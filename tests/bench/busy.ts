@@ -14,7 +14,7 @@ const LIMIT = 250
 type Felt = { health: number; page: number }
 
 /** What others feel while `work` goes on: 99 of 100 answers come within these milliseconds. */
-async function feltBy(origin: string, page: string, work: () => Promise<unknown>): Promise<Felt> {
+export async function feltBy(origin: string, page: string, work: () => Promise<unknown>): Promise<Felt> {
   const run = runScript("tests/bench/run-pulse.ts", [origin, "/api/health", page])
   await said(run, /beating/)
   await work()

@@ -112,7 +112,9 @@ export const deletePerson = (actor: Actor, personId: string) =>
       if (!body.ok) return body
       for (const member of members) await dropMember(tx, actor, body.value, member)
     }
-    return (await tx.person.count({ where: { id: personId } })) > 0 ? refuse({ code: "person_has_records" }) : accept(null)
+    return (await tx.person.count({ where: { id: personId } })) > 0
+      ? refuse({ code: "person_has_records" })
+      : accept(null)
   })
 
 /** Records that the actor has seen a person's whole phone number, where the office masks numbers in lists. */

@@ -1,5 +1,6 @@
 import { linkTokensFor } from "@/lib/accounts/store/links"
 import { loadDemo } from "@/lib/cli/demo-data"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { prepared } from "../prepared"
 
@@ -14,10 +15,11 @@ export type Stage = {
   readonly cookie: { readonly name: string; readonly value: string }
 }
 
-/** A data directory with the sample session, its database stopped. */
-export async function stage(): Promise<Stage> {
+/** A data directory with the sample session, and what `more` adds; its database is stopped. */
+export async function stage(more?: (administrator: UserActor) => Promise<void>): Promise<Stage> {
   const { made, ...ready } = await prepared(async (administrator) => {
     await loadDemo()
+    await more?.(administrator)
     const event = await db().event.findFirstOrThrow()
     const plans = await db().seatingPlan.findMany({ where: { eventId: event.id } })
     const deputies = await db().participation.findMany({ where: { eventId: event.id, category: "DEPUTY" }, take: 100 })

@@ -137,6 +137,7 @@ test("a batch finds known people, erases nothing, is written whole or not at all
   expect(outcomeOf(await sync([...people, ...people]))).toBe("422 external_id_twice")
   expect(await counts()).toEqual(before)
 
+  await db().bodyMember.deleteMany({ where: { personId: body.people[1].id } })
   await mergePersons(administrator, { keptId: known.body.id, goneIds: [body.people[1].id] }, new Date())
   expect((await call(token, "GET /people?externalId=b")).body.data).toMatchObject([{ id: known.body.id, post: "局长" }])
 })

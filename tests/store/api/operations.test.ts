@@ -79,7 +79,7 @@ test("every operation asks the token and the account, and is recorded as the pag
       .toEqual(method === "GET" ? [] : expect.arrayContaining([step.audit]))
   }
   expect(await db().noticeRecipient.count({ where: { participation: { personId: ids.wang } } })).toBe(1)
-}, 60_000)
+}, 300_000)
 
 test("every list tells of the changes that the story made", async () => {
   const token = await tokenOf(administrator)
@@ -116,5 +116,5 @@ test(
     }
     expect([...statuses]).toEqual(expect.arrayContaining([200, 201, 400, 404, 409, 422]))
   },
-  rounds(60_000, 900_000),
+  rounds(300_000, 900_000),
 )

@@ -34,7 +34,7 @@ export function breaches(was: Json, now: Json): string[] {
       ...["minLength", "minItems", "minimum"].filter(
         (limit) => fresh[limit] > (old[limit] ?? Number.NEGATIVE_INFINITY),
       ),
-      ...["pattern", "default"].filter((rule) => fresh[rule] !== old[rule]),
+      ...["pattern", "default"].filter((rule) => JSON.stringify(fresh[rule]) !== JSON.stringify(old[rule])),
       ...(fresh.enum && !old.enum ? ["enum"] : []),
     ]
     return [

@@ -15,7 +15,7 @@ export type Step = {
 
 /** What no operation makes. Returns the ids that the story begins with. */
 export async function makeOffice(): Promise<Record<string, string>> {
-  const layouts = [{ layout: "", capacity: 20 }]
+  const layouts = [{ layout: "课桌式", capacity: 20 }]
   const room = await db().room.create({
     data: { name: "第一会议室", layouts, venue: { create: { name: "机关大楼" } } },
   })
