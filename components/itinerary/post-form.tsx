@@ -19,6 +19,8 @@ export type FormName =
   | "unit-replies"
   | "endorse"
   | "name-approver"
+  | "write-bulletin"
+  | "answer-bulletin"
   | "channels"
   | "save-note"
 

@@ -69,6 +69,7 @@ export const EVENT_PAGES = {
   command: { entry: "onSite", path: "/command", office: true },
   attendance: { entry: "onSite", path: "/attendance" },
   runSheets: { entry: "onSite", path: "/run-sheets" },
+  bulletins: { entry: "onSite", path: "/bulletins", office: true },
   duty: { entry: "onSite", path: "/duty", office: true },
   incidents: { entry: "onSite", path: "/incidents" },
   absences: { entry: "after", path: "/absences", runs: true },

@@ -19,6 +19,7 @@ export const MANUAL_PAGES = [
   "check-in",
   "votes",
   "polls",
+  "minutes",
   "materials",
   "printing",
   "handbook",

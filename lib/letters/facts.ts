@@ -34,7 +34,7 @@ function facts(
       dueAt: lastMinuteToSend(letter, plan.meetings, event.zone, works),
     }
   })
-  return { letters }
+  return { letters: letters.filter(({ kind }) => kind !== "minutes") }
 }
 
 export const letterFacts = { reads, of: facts }

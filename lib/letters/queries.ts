@@ -22,10 +22,12 @@ import { annexTables, letterBody, titleLines } from "./rules/paper"
 import { letterContent } from "./schema"
 import { type LetterPaper, paperFormat } from "./schema/paper"
 
-/** The letters of an event, oldest first, each with the last minute in which it is sent in time. Callers check permissions. */
+const NO_MINUTES = { NOT: { content: { path: ["kind"], equals: "minutes" } } }
+
+/** The letters of an event without its minutes, oldest first, each with the last minute in which it is sent in time. Callers check permissions. */
 export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan[], tx: Tx = db()) {
   const rows = await tx.letter.findMany({
-    where: { eventId: event.id },
+    where: { eventId: event.id, ...NO_MINUTES },
     omit: { paper: true },
     include: {
       notice: { select: { createdAt: true } },
@@ -103,7 +105,7 @@ export const ownLetter = ({ participationId }: DelegateActor, recipientId: strin
 export async function usualLetterhead(tx: Tx, eventId: string): Promise<{ issuer: string; series: string }> {
   const body = await tx.body.findFirst({ where: { events: { some: { id: eventId } } } })
   const own = body && bodyHeadOf(body).settings
-  const newest = await tx.letter.findFirst({ orderBy: { id: "desc" }, select: { content: true } })
+  const newest = await tx.letter.findFirst({ where: NO_MINUTES, orderBy: { id: "desc" }, select: { content: true } })
   const last = newest && letterContent.parse(newest.content)
   const issuer = own?.issuer || (await officeSettingsOf(tx)).name.slice(0, 40) || last?.issuer || ""
   return { issuer, series: own?.series || (last?.issuer === issuer ? last.series : "") }

@@ -70,7 +70,8 @@ const letterFields = z.object({
 
 /** A letter as it is stored: only add to it, with defaults. `planned`: what the plan said when the parts were last filled from it. */
 export const letterContent = letterFields.extend({
-  kind: z.enum(LETTER_KINDS),
+  /** Minutes are written in lib/minutes. Their letter only carries number, signature, paper and notice. */
+  kind: z.enum([...LETTER_KINDS, "minutes"]),
   meetingId: someId,
   planned: z.record(z.enum(PLANNED_PARTS), z.string()),
   /** Those whom the change that it tells of touches. */

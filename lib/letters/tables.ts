@@ -16,7 +16,7 @@ import {
 import { localTable, recordTable } from "@/lib/kernel/tables/table"
 import { paperWithout } from "./rules/erased"
 import { letterContent } from "./schema"
-import { paperFormat } from "./schema/paper"
+import { anyPaper } from "./schema/paper"
 
 export const letterTables = {
   Letter: recordTable(
@@ -27,7 +27,7 @@ export const letterTables = {
       number: label(),
       signedBy: account(),
       signedAt: moment,
-      paper: { ...prose(frozen(paperFormat).nullable()), erase: paperWithout },
+      paper: { ...prose(frozen(anyPaper).nullable()), erase: paperWithout },
       noticeId: perhaps("Notice"),
     },
     { unique: [["noticeId"]], internal: "revision" },

@@ -205,6 +205,7 @@ export type PlaceMeeting = z.output<typeof placeMeetingAsk>
 /** Refusals of the stores of meetings. `from`, `until` and `now` are formatted times in the event's zone. */
 export type MeetingRefusal =
   | { readonly code: "meeting_has_register" }
+  | { readonly code: "meeting_has_minutes" }
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }

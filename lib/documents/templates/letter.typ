@@ -27,8 +27,11 @@
 
 #let double-line(first, second) = stack(spacing: 0.6mm, ..(first, second).map(height => rect(width: 170mm, height: height, fill: red)))
 
-#let head(data) = if data.format == "full" {
-  block(width: 100%, inset: (top: 35mm), align(center, mark(data.issuer + "文件", 18mm)))
+// The full format and that of minutes have a red line under the number, and a 版记.
+#let is-full(data) = data.format != "letter"
+
+#let head(data) = if is-full(data) {
+  block(width: 100%, inset: (top: 35mm), align(center, mark(data.at("mark", default: data.issuer + "文件"), 18mm)))
   blank(2)
   align(center, data.number)
   block(above: 4mm, rect(width: 156mm, height: 0.5mm, fill: red))
@@ -50,13 +53,21 @@
   if data.contact != "" { par(h(2em) + "（" + data.contact + "）") }
 })
 
+// Who came (§10.3): further lines begin under the first name. Minutes bear neither a signature nor a seal.
+#let lists(data) = if data.lists.len() > 0 {
+  blank(1)
+  for list in data.lists {
+    par(justify: false, hanging-indent: (3 + list.label.clusters().len()) * 1em, h(2em) + text(font: heiti, list.label + "：") + list.text.split("、").map(name => if name.clusters().len() > 4 { name } else { box(name) }).join("、"))
+  }
+}
+
 // 版记: its last line is the lower edge of the type area.
 #let colophon(data) = {
   set text(size: 14pt)
   let row(body) = block(width: 100%, inset: (x: 1em, y: 7pt), body)
   let rule(height) = rect(width: 100%, height: height, fill: black)
   let copies = if data.copiesTo == "" { () } else { (row(par(hanging-indent: 3em, "抄送：" + data.copiesTo + "。")),) }
-  if data.format != "full" { return copies.join() }
+  if not is-full(data) { return copies.join() }
   stack(rule(0.35mm), ..copies, ..copies.map(_ => rule(0.25mm)), row(data.issuer + h(1fr) + data.date + "印发"), rule(0.35mm))
 }
 
@@ -65,7 +76,7 @@
 #let is-numbered(data) = {
   let written = query(<end-of-part>).map(end => end.location().page()).fold(1, calc.max)
   let after-blank = here().page() > written and counter(page).final().first() > written + 1
-  not after-blank and (data.format == "full" or here().page() > 1)
+  not after-blank and (is-full(data) or here().page() > 1)
 }
 #let page-number(data) = context if is-numbered(data) {
   let number = text(font: serif, size: 14pt, "— " + str(here().page()) + " —")
@@ -103,7 +114,7 @@
   blank(2)
   heading-of(data.title)
   blank(1)
-  par(data.addressees + "：")
+  if data.format != "minutes" { par(data.addressees + "：") }
   for (at, line) in data.body.enumerate() {
     // No seal stands on a page without any of the text.
     block(sticky: line.level > 0 or at == data.body.len() - 1, par(h(2em) + text(font: (fangsong, heiti, kaiti).at(line.level), line.text)))
@@ -114,7 +125,7 @@
       ..annexes.enumerate().map(((at, title)) => (if at == 0 { box(width: 4em, "附件：") }, if annexes.len() > 1 { number(at) + "." + h(0.3em) }, title)).flatten(),
     ))
   }
-  signature(data)
+  if data.format == "minutes" { lists(data) } else { signature(data) }
   [#metadata(none) <end-of-text>]
   [#metadata(none) <end-of-part>]
   for (at, part) in data.tables.enumerate() { annex(part, number(at)) }

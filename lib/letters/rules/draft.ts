@@ -137,9 +137,9 @@ const OPENINGS: Readonly<Record<LetterKind, readonly [string, string]>> = {
 }
 
 /** Whether it has to say old, new and why. */
-export const tellsOfChange = (kind: LetterKind): boolean =>
+export const tellsOfChange = (kind: LetterContent["kind"]): boolean =>
   kind === "change" || kind === "postponed" || kind === "cancelled"
-export const callsMeeting = (kind: LetterKind): boolean => !tellsOfChange(kind) && kind !== "supplement"
+export const callsMeeting = (kind: LetterContent["kind"]): boolean => !tellsOfChange(kind) && kind !== "supplement"
 
 /** A new letter as far as the plan can write it. */
 export function draftedLetter(

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
+import { type FrozenFormat, frozenFormat, type Newest } from "@/lib/kernel/frozen"
 
 const texts = z.array(z.string())
 
@@ -34,4 +34,24 @@ const paperV1 = z.object({
 
 /** Letter.paper: all that stands on a letter (templates/letter.typ). Its `format` is the layout, so a version stands in `version`. */
 export const paperFormat = frozenFormat(paperV1, "version")
-export type LetterPaper = Newest<typeof paperFormat>
+
+/** 纪要格式 (GB/T 9704 §10.3). In use: never change it. */
+const minutesV1 = paperV1.extend({
+  format: z.literal("minutes"),
+  /** The red head, such as 主任会议纪要. */
+  mark: z.string(),
+  /** 出席, 请假, 列席. */
+  lists: z.array(z.object({ label: z.string(), text: z.string() })),
+})
+export const minutesFormat = frozenFormat(minutesV1, "version")
+export type MinutesPaper = Newest<typeof minutesFormat>
+export type LetterPaper = Newest<typeof paperFormat> | MinutesPaper
+
+const formatOf = (stored: unknown) =>
+  Reflect.get(Object(stored), "format") === "minutes" ? minutesFormat : paperFormat
+
+/** Reads a stored paper of either kind. */
+export const anyPaper: Pick<FrozenFormat<LetterPaper>, "read" | "open"> = {
+  read: (stored) => formatOf(stored).read(stored),
+  open: (stored) => formatOf(stored).open(stored),
+}

@@ -22,7 +22,6 @@ import { writeNotice } from "@/lib/notices/store/send"
 import { tellPeople } from "@/lib/notices/store/tell-people"
 import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
-import { printFontCoverage } from "@/lib/platform/fonts"
 import { unitAgentsOf } from "@/lib/units/queries/units"
 import { unitsOfPerson } from "@/lib/units/rules/replies"
 import { letterDesk, paperOfLetter, usualLetterhead } from "../queries"
@@ -39,6 +38,7 @@ import {
 } from "../rules/draft"
 import { isAnnexFile, letterBody } from "../rules/paper"
 import { type draftLetterAsk, type editLetterAsk, type letterAsk, letterContent, type signLetterAsk } from "../schema"
+import { checkPrintable, takeNumber } from "./signing"
 
 export const MOST_LETTERS = 100
 export const MOST_FILES = 6
@@ -155,14 +155,9 @@ export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, no
     if (letter.signed) return refuse({ code: "changed_meanwhile" })
     if (letter.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
     if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
-    const series = `${letter.series}〔${dayOf(now, ground.event.zone).slice(0, 4)}〕`
-    let { number } = letter
-    if (!number.startsWith(series) || ask.serial) {
-      const [row] = await tx.$queryRaw<{ last: number }[]>`
-        INSERT INTO "LetterSeries" AS old VALUES (${series}, ${ask.serial ?? 1}) ON CONFLICT (name) DO UPDATE SET last = greatest(old.last + 1, excluded.last) RETURNING last`
-      if (ask.serial && row?.last !== ask.serial) return refuse({ code: "letter_number_used", next: row?.last })
-      number = `${series}${row?.last}号`
-    }
+    const numbered = await takeNumber(tx, letter, ask.serial, dayOf(now, ground.event.zone))
+    if (!numbered.ok) return numbered
+    const number = numbered.value
     const signature = { number, signedBy: actor.name, signedAt: now }
     const paper = await paperOfLetter({ ...letter, ...signature }, ground, now, tx)
     const needs = {
@@ -172,10 +167,8 @@ export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, no
     }
     const [what] = Object.entries(needs).find(([, given]) => !given) ?? []
     if (what) return refuse({ code: "letter_lacks", what })
-    const names = [...new Set(JSON.stringify({ ...paper, tables: [] }))].filter(
-      (sign) => !printFontCoverage().has(sign.codePointAt(0) ?? 0),
-    )
-    if (names.length > 0) return refuse({ code: "letter_unprintable", names })
+    const printable = checkPrintable(paper)
+    if (!printable.ok) return printable
     const amends = callsMeeting(letter.kind) ? [] : letters.filter(({ sentAt }) => sentAt !== null)
     const hasSchedule = [letter, ...amends].some(({ annexes }) => annexes.includes("schedule"))
     const schedule = hasSchedule ? scheduleMark(ground, letter.meetingId) : undefined

@@ -6,7 +6,7 @@ import type { Mail, MailTransport } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { log, reasonOf } from "@/lib/platform/log"
 import { isPdfAWanted } from "@/lib/platform/pdf/archival"
-import { type LetterPaper, paperFormat } from "../schema/paper"
+import { anyPaper, type LetterPaper } from "../schema/paper"
 
 /** Hundreds open one letter within minutes: it is set once. By the fingerprint of what stands on it. */
 const rendered = new Recent<Promise<Buffer>>(4)
@@ -26,7 +26,7 @@ export function pdfOfLetter(paper: LetterPaper): Promise<Buffer> {
 
 export async function signedPaper(letterId: string): Promise<LetterPaper | null> {
   const letter = await db().letter.findUnique({ where: { id: letterId }, select: { paper: true } })
-  return letter?.paper ? paperFormat.open(letter.paper) : null
+  return letter?.paper ? anyPaper.open(letter.paper) : null
 }
 
 /** A letter whose PDF cannot be made still leaves: its whole text is in the mail. */

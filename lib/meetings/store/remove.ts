@@ -22,6 +22,8 @@ export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome
     if (!found.ok) return found
     if ((await tx.register.count({ where: { meetingId: ask.meetingId } })) > 0)
       return refuse({ code: "meeting_has_register" })
+    if ((await tx.minutes.count({ where: { meetingId: ask.meetingId } })) > 0)
+      return refuse({ code: "meeting_has_minutes" })
     const { children, seats, tasks, notices, sheets } = await meetingDependents(ask.meetingId, tx)
     if (!ask.confirmed && children + seats + tasks + notices + sheets > 0)
       return refuse({ code: "meeting_has_more", children, seats, tasks, notices, sheets })

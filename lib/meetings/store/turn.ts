@@ -79,6 +79,7 @@ async function remove(
   again: boolean,
 ): Promise<Outcome<null, MeetingRefusal | InUse>> {
   if ((await tx.register.count({ where: { meetingId: id } })) > 0) return refuse({ code: "meeting_has_register" })
+  if ((await tx.minutes.count({ where: { meetingId: id } })) > 0) return refuse({ code: "meeting_has_minutes" })
   const referring = await referringTables(tx, "Meeting", [id])
   if (referring.some((table) => (again ? table === "Meeting" : !OWN_PARTS.includes(table))))
     return refuse({ code: "meeting_in_use", title })

@@ -10,6 +10,7 @@ import { directoryInputs } from "./inputs-directory"
 import { lodgingInputs } from "./inputs-lodging"
 import { materialInputs } from "./inputs-materials"
 import { meetingInputs } from "./inputs-meetings"
+import { minutesInputs } from "./inputs-minutes"
 import { noticeInputs } from "./inputs-notices"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
@@ -50,6 +51,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...veteranInputs,
   ...meetingInputs,
   ...materialInputs,
+  ...minutesInputs,
   ...seatingInputs,
   ...roomInputs,
   ...smallMeetingInputs,

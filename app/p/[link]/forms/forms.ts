@@ -14,7 +14,7 @@ import { askLeave, withdrawLeave } from "@/lib/presence/store/leave"
 import { finishTaskAsk } from "@/lib/tasks/schema"
 import { acceptOwnTasks, finishTask } from "@/lib/tasks/store/work"
 import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
-import { channelsForm, DAY_FORMS, UNIT_FORMS } from "./work-forms"
+import { BULLETIN_FORMS, channelsForm, DAY_FORMS, UNIT_FORMS } from "./work-forms"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
 
@@ -72,6 +72,7 @@ const note = delegateForm("delegate.save_note", noteAsk, async (delegate, ask) =
 export const PAGE_OF_FORM: Partial<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(DAY_FORMS).map((name) => [name, "/day"])),
   ...Object.fromEntries(Object.keys(UNIT_FORMS).map((name) => [name, "/unit"])),
+  ...Object.fromEntries(Object.keys(BULLETIN_FORMS).map((name) => [name, "/bulletins"])),
   channels: "/channels",
   "check-in": "/check-in",
   "accept-tasks": "/tasks",
@@ -82,6 +83,7 @@ export const PAGE_OF_FORM: Partial<Record<string, string>> = {
 const forms = {
   ...DAY_FORMS,
   ...UNIT_FORMS,
+  ...BULLETIN_FORMS,
   channels: channelsForm,
   "accept-tasks": acceptTasks,
   "finish-task": finish,

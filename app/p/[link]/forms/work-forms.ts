@@ -8,6 +8,8 @@ import { reportIncidentAsk } from "@/lib/incidents/schema"
 import { reportIncident } from "@/lib/incidents/store/log"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
+import { answerBulletinAsk, writeBulletinAsk } from "@/lib/minutes/schema/bulletin"
+import { answerBulletin, writeBulletin } from "@/lib/minutes/store/bulletins"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { readInput } from "@/lib/platform/input"
@@ -46,6 +48,11 @@ export const DAY_FORMS = {
       ),
     "incidentReported",
   ),
+}
+
+export const BULLETIN_FORMS = {
+  "write-bulletin": staffForm("write_bulletin", writeBulletinAsk, writeBulletin, "bulletinSaved"),
+  "answer-bulletin": staffForm("answer_bulletin", answerBulletinAsk, answerBulletin),
 }
 
 function parsed(text: unknown): unknown {

@@ -1,0 +1,100 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { HowCounted } from "@/components/office/how-counted"
+import { FormDialog } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { SelectField, TextField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
+import { Link } from "@/components/ui/link"
+import { itemPath } from "@/lib/follow-up/schema/item"
+import { listed } from "@/lib/kernel/listed"
+import type { ShownDecision } from "@/lib/minutes/queries/choices"
+import { minutesDecisionAction } from "../actions"
+import { CHOICE_LISTS } from "./choice-lists"
+
+export type DecisionPlace = {
+  readonly meetingId: string
+  readonly partId: string
+  readonly supervisors: readonly { id: string; name: string }[]
+}
+type Props = { place: DecisionPlace; blockId: string; text: string; decision?: ShownDecision; editable: boolean }
+
+/** So many characters tell one decision from another. */
+const SHORT = 16
+
+/** Who answers for one decision, what it still lacks, and the form for both. */
+export function DecisionRow({ place: { supervisors, ...place }, blockId, text, decision, editable }: Props) {
+  const t = useTranslations("minutes")
+  const locale = useLocale()
+  const gaps = decision?.gaps ?? (["owner", "supervisor", "due"] as const)
+  const short = [...text].slice(0, SHORT).join("")
+  const facts = decision && [
+    decision.unit,
+    decision.owner,
+    decision.supervisor && t("decision.supervisedBy", { name: decision.supervisor }),
+    decision.due && t("decision.dueOn", { due: decision.due }),
+  ]
+  return (
+    <li className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-t px-4 py-2">
+      <div className="min-w-0 flex-1 basis-56">
+        <p className="m-0 truncate">{text}</p>
+        <p className="m-0 break-words text-ink-2 text-sm">{facts?.filter(Boolean).join(" · ")}</p>
+        <HowCounted steps={decision?.steps ?? []} />
+      </div>
+      {gaps.length > 0 ? (
+        <Badge mark tone="amber">
+          {t("decision.lacks", {
+            what: listed(
+              gaps.map((gap) => t(`decision.${gap}`)),
+              locale,
+            ),
+          })}
+        </Badge>
+      ) : null}
+      {decision?.itemId ? (
+        <Link href={itemPath(decision.itemId)} className="py-0.5 text-blue">
+          {t("decision.followedUp")}
+        </Link>
+      ) : editable ? (
+        <FormDialog
+          size="sm"
+          label={t("decision.answer")}
+          about={short}
+          submit={t("save")}
+          action={minutesDecisionAction}
+          fixed={{ ...place, blockId }}
+        >
+          <TextField
+            name="owner"
+            label={t("decision.owner")}
+            list={CHOICE_LISTS.people}
+            autoComplete="off"
+            maxLength={100}
+            defaultValue={decision?.owner}
+          />
+          <TextField
+            name="unit"
+            label={t("decision.unit")}
+            hint={t("decision.unitHint")}
+            list={CHOICE_LISTS.units}
+            autoComplete="off"
+            maxLength={100}
+            defaultValue={decision?.unit}
+          />
+          <SelectField name="supervisorId" label={t("decision.supervisor")} defaultValue={decision?.supervisorId ?? ""}>
+            <option value="">{t("decision.later")}</option>
+            {namedOptions(supervisors)}
+          </SelectField>
+          <TextField
+            name="due"
+            label={t("decision.due")}
+            hint={t("decision.dueHint")}
+            maxLength={60}
+            defaultValue={decision?.dueWords}
+          />
+        </FormDialog>
+      ) : null}
+    </li>
+  )
+}

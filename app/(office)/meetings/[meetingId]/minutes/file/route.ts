@@ -1,0 +1,15 @@
+import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
+import { minutesFileAsk } from "@/lib/minutes/schema/minutes"
+import { printMinutes } from "@/lib/minutes/store/files"
+import { route } from "@/lib/platform/route"
+
+export const GET = route(
+  { writes: true },
+  async (request: Request, { params }: { params: Promise<{ meetingId: string }> }) => {
+    const ask = minutesFileAsk.safeParse({
+      ...Object.fromEntries(new URL(request.url).searchParams),
+      ...(await params),
+    })
+    return answerWith(request, ask.success ? (actor, when) => printMinutes(actor, ask.data, when) : null)
+  },
+)

@@ -1,0 +1,110 @@
+import { redirect } from "next/navigation"
+import { getLocale, getTranslations } from "next-intl/server"
+import { UndoSending } from "@/app/(office)/events/[eventId]/notices/undo-sending"
+import { LinkButton } from "@/components/ui/button"
+import { FileLink } from "@/components/ui/file-link"
+import { Callout, Panel } from "@/components/ui/panel"
+import { colonOf } from "@/lib/kernel/listed"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { momentLabel } from "@/lib/kernel/zoned"
+import type { LetterPaper } from "@/lib/letters/schema/paper"
+import { gapsOf } from "@/lib/minutes/rules/gaps"
+import { minutesPath } from "@/lib/minutes/schema/minutes"
+import { paperOfMinutes } from "@/lib/minutes/store/files"
+import { clock } from "@/lib/platform/clock"
+import { MinutesFrame, type MinutesPageProps, openPage, titleOfPage } from "../_components/frame"
+import { HeadDialog } from "../_components/head-panel"
+import { Steps } from "./steps"
+
+export const generateMetadata = titleOfPage("issue")
+
+/** The words of the paper, in their order. The PDF has their layout. */
+function PaperText({ paper }: { paper: LetterPaper }) {
+  if (paper.format !== "minutes") return null
+  return (
+    <article lang="zh-CN" className="mx-auto max-w-2xl break-words font-serif text-lg leading-loose">
+      <p className="m-0 text-center font-bold text-3xl text-seal">{paper.mark}</p>
+      <p className="mt-3 mb-6 border-seal border-b-2 text-center">{paper.number}</p>
+      <p className="mb-4 whitespace-pre-line text-center font-bold text-xl">{paper.title.join("\n")}</p>
+      {[...paper.body.entries()].map(([at, { level, text }]) => (
+        <p key={at} className={level > 0 ? "m-0 indent-[2em] font-sans font-semibold" : "m-0 indent-[2em]"}>
+          {text}
+        </p>
+      ))}
+      <div className="mt-6">
+        {paper.lists.map(({ label, text }) => (
+          <p key={label} className="m-0 flex">
+            <span className="whitespace-nowrap font-sans font-semibold">{label + colonOf("zh-CN")}</span>
+            <span className="min-w-0">{text}</span>
+          </p>
+        ))}
+      </div>
+    </article>
+  )
+}
+
+export default async function IssuePage(props: MinutesPageProps) {
+  const [{ actor, desk, meetingId, editable }, t, letters, refusals, locale] = await Promise.all([
+    openPage(props),
+    getTranslations("minutes"),
+    getTranslations("letters"),
+    getTranslations("refusals"),
+    getLocale(),
+  ])
+  const { row, stage, event, isStale } = desk
+  const path = minutesPath(meetingId)
+  if (!row) redirect(path)
+  const gaps = stage === "issued" ? [] : gapsOf(desk.written)
+  const signed =
+    row.letter?.signedAt &&
+    letters("signedBy", { name: row.letter.signedBy, time: momentLabel(row.letter.signedAt, event.zone, locale) })
+  const file = (kind: string, label: string) => (
+    <FileLink size="sm" href={`${path}/file?file=${kind}`}>
+      {label}
+    </FileLink>
+  )
+  return (
+    <MinutesFrame desk={desk} page="issue">
+      {stage === "issued" ? <UndoSending eventId={event.id} /> : null}
+      {gaps.length > 0 ? (
+        <Callout
+          tone="amber"
+          title={t("issue.gaps")}
+          action={
+            editable && gaps.some(({ code }) => code !== "letter_lacks") ? (
+              <LinkButton size="sm" href={path}>
+                {t("issue.mend")}
+              </LinkButton>
+            ) : null
+          }
+        >
+          <ul className="m-0 list-disc pl-5">
+            {[...new Set(gaps.map((gap) => messageOfData(refusals, gap.code, gap)))].map((sentence) => (
+              <li key={sentence}>{sentence}</li>
+            ))}
+          </ul>
+        </Callout>
+      ) : null}
+      {isStale ? <Callout tone="amber" title={refusals("minutes_stale")} /> : null}
+      <Panel padded title={t("issue.title")} aside={signed}>
+        <p className="mt-0 mb-3 text-ink-2">{t(`issue.next.${stage}`)}</p>
+        <Steps actor={actor} desk={desk} isComplete={gaps.length === 0} />
+      </Panel>
+      <Panel
+        padded
+        title={t("onPage.minutes")}
+        actions={
+          <>
+            {editable ? <HeadDialog desk={desk} /> : null}
+            {file("pdf", "PDF")}
+            {file("docx", letters("docx"))}
+            {file("record", t("issue.record"))}
+            {row.corrects ? file("corrected", t("issue.corrected")) : null}
+          </>
+        }
+      >
+        <PaperText paper={paperOfMinutes(desk, clock.now())} />
+      </Panel>
+    </MinutesFrame>
+  )
+}

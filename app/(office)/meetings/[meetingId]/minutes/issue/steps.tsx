@@ -1,0 +1,87 @@
+import { useTranslations } from "next-intl"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { TextAreaField, TextField } from "@/components/ui/field"
+import { mayCheckVersion } from "@/lib/events/policy"
+import type { UserActor } from "@/lib/kernel/actor"
+import { mayWriteMinutes } from "@/lib/minutes/policy"
+import type { MinutesDesk } from "@/lib/minutes/queries/minutes"
+import { readersOf } from "@/lib/minutes/store/issue"
+import { maySendNotices } from "@/lib/notices/policy"
+import { issueMinutesAction, signMinutesAction, stepMinutesAction } from "../actions"
+
+type Props = { actor: UserActor; desk: MinutesDesk; isComplete: boolean }
+
+/** What this user can do next with the minutes, and the ways back. */
+export function Steps({ actor, desk, isComplete }: Props) {
+  const t = useTranslations("minutes")
+  const letters = useTranslations("letters")
+  const { row, stage, membership, meeting, event, written, isStale } = desk
+  if (!row) return null
+  const meetingId = meeting.id
+  const seen = { meetingId, revision: row.revision }
+  const mayWrite = mayWriteMinutes(actor, membership)
+  const maySign = mayCheckVersion(actor, membership, row.authorIds) && stage !== "issued"
+  const decisions = written.items.flatMap((item) => item.decisions).filter(({ itemId }) => itemId === null).length
+  const asking = (step: "reopen" | "correct" | "dropCorrection" | "remove") => (
+    <FormDialog
+      label={t(`steps.${step}`)}
+      lead={t(`steps.${step}Lead`)}
+      submit={t(`steps.${step}`)}
+      action={stepMinutesAction}
+      fixed={{ meetingId, step }}
+    />
+  )
+  return (
+    <div className="flex flex-wrap gap-2">
+      {maySign && isComplete && (stage !== "signed" || isStale) ? (
+        <FormDialog
+          tone="primary"
+          label={letters("sign")}
+          lead={letters("signLead")}
+          submit={letters("sign")}
+          action={signMinutesAction}
+          fixed={seen}
+        >
+          <TextField name="serial" label={letters("serial")} type="number" min={1} max={99_999} />
+        </FormDialog>
+      ) : null}
+      {mayWrite && !maySign && isComplete && stage === "draft" ? (
+        <ActionButton
+          tone="primary"
+          label={t("steps.submit")}
+          action={stepMinutesAction}
+          input={{ meetingId, step: "submit" }}
+        />
+      ) : null}
+      {stage === "signed" && !isStale && isComplete && maySendNotices(actor, membership) ? (
+        <FormDialog
+          tone="primary"
+          label={letters("send")}
+          lead={t("steps.sendLead", { count: readersOf(desk).length, decisions })}
+          submit={letters("send")}
+          action={issueMinutesAction}
+          fixed={seen}
+        />
+      ) : null}
+      {maySign && stage !== "draft" ? (
+        <FormDialog
+          label={t("steps.return")}
+          submit={t("steps.return")}
+          action={stepMinutesAction}
+          fixed={{ meetingId, step: "return" }}
+        >
+          <TextAreaField name="note" label={t("steps.note")} maxLength={500} required />
+        </FormDialog>
+      ) : null}
+      {row.letter?.noticeId ? (
+        <LinkButton href={`/events/${event.id}/notices?notice=${row.letter.noticeId}`}>
+          {t("steps.receipts")}
+        </LinkButton>
+      ) : null}
+      {mayWrite && (stage === "submitted" || stage === "signed") ? asking("reopen") : null}
+      {mayWrite && stage === "issued" ? asking("correct") : null}
+      {mayWrite && stage === "draft" ? asking(row.correctsId ? "dropCorrection" : "remove") : null}
+    </div>
+  )
+}

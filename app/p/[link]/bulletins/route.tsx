@@ -1,0 +1,56 @@
+import { EmptyState } from "@/components/ui/panel"
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { calendarDay } from "@/lib/events/schema"
+import { dayOf } from "@/lib/kernel/zoned"
+import { ownBulletins } from "@/lib/minutes/queries/bulletins"
+import { nearestDay } from "@/lib/minutes/rules/bulletin"
+import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { crashPage, gonePage } from "../document"
+import { takeForm } from "../forms/take-form"
+import { type LinkContext, subPage } from "../sub-page"
+import { ownWords } from "../words"
+import { HeadPart, RecorderPart } from "./parts"
+
+async function bulletinsPage(link: string, search: URLSearchParams): Promise<Response> {
+  const delegate = await delegateByToken(link)
+  const own = delegate && (await ownBulletins(delegate))
+  if (!own) return gonePage()
+  const { desk, recorded, headed } = own
+  const words = await ownWords()
+  const t = wordsFor(words.locale, "minutes")
+  const common = { link, words, desk }
+  const openDay =
+    desk.days.find((day) => day === search.get("day")) ?? nearestDay(desk.days, dayOf(clock.now(), desk.event.zone))
+  return subPage(
+    link,
+    words,
+    t("bulletins.title"),
+    search,
+    <>
+      {recorded.length + headed.length === 0 ? <EmptyState title={t("bulletins.noPart")} /> : null}
+      {headed.map((delegation) => (
+        <HeadPart key={delegation.id} {...common} delegation={delegation} />
+      ))}
+      {recorded.map((delegation) => (
+        <RecorderPart key={delegation.id} {...common} delegation={delegation} openDay={openDay} />
+      ))}
+    </>,
+  )
+}
+
+/** The bulletins that the holder of the link writes or confirms. */
+export const GET = route({}, async (request: Request, { params }: LinkContext) =>
+  bulletinsPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
+)
+
+/** Twice the longest bulletin in Chinese, percent-encoded, so that one that is too long is refused in words (bytes). */
+const LARGEST = 160_000
+
+/** Takes a bulletin, and leads back to its `day`. */
+export const POST = route({ writes: true, bytes: LARGEST }, async (request: Request, { params }: LinkContext) => {
+  const day = calendarDay.safeParse(new URL(request.url).searchParams.get("day")).data ?? ""
+  const fields = async (): Promise<unknown> => Object.fromEntries(new URLSearchParams(await request.text()))
+  return takeForm(request, { ...(await params), form: "write-bulletin", page: `/bulletins?day=${day}&` }, fields)
+})

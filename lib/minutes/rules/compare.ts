@@ -1,0 +1,73 @@
+import { longestRising } from "@/lib/kernel/rising"
+import type { Block, BlockKind } from "../schema/text"
+import { editBetween } from "./merge"
+
+export type ComparedPiece = { readonly how: "same" | "removed" | "added"; readonly text: string }
+/** A paragraph of two versions. `wasKind` is there when it has become another kind. */
+export type ComparedBlock = {
+  readonly kind: BlockKind
+  readonly wasKind?: BlockKind
+  readonly pieces: readonly ComparedPiece[]
+}
+
+function piecesOfStretch(was: string, is: string): ComparedPiece[] {
+  const { from, to, text } = editBetween(was, is)
+  return [
+    { how: "same", text: was.slice(0, from) },
+    { how: "removed", text: was.slice(from, to) },
+    { how: "added", text },
+    { how: "same", text: was.slice(to) },
+  ]
+}
+
+/** Walks two lists along the longest run of keys that both have in order, and hands over what stands between those. */
+function alongCommon<Item, Piece>(
+  older: readonly Item[],
+  newer: readonly Item[],
+  keyOf: (item: Item) => string,
+  between: (was: readonly Item[], is: readonly Item[]) => Piece[],
+  common: (was: Item, is: Item) => Piece,
+): Piece[] {
+  const places = new Map(older.map((was, from) => [keyOf(was), { was, from }]))
+  const pairs = newer.flatMap((is, to) => {
+    const place = places.get(keyOf(is))
+    return place ? { ...place, is, to } : []
+  })
+  const rising = longestRising(pairs.map(({ from }) => from))
+  const pieces: Piece[] = []
+  let done = { from: 0, to: 0 }
+  for (const { was, is, from, to } of pairs.filter((_, at) => rising.has(at))) {
+    pieces.push(...between(older.slice(done.from, from), newer.slice(done.to, to)), common(was, is))
+    done = { from: from + 1, to: to + 1 }
+  }
+  return [...pieces, ...between(older.slice(done.from), newer.slice(done.to))]
+}
+
+const clausesOf = (text: string): string[] => text.match(/[^，。；！？,.;!?]+.?|./gu) ?? []
+
+/** Clause by clause, so that two small edits do not mark all that lies between them. */
+const piecesOf = (was: string, is: string): ComparedPiece[] =>
+  alongCommon<string, ComparedPiece>(
+    clausesOf(was),
+    clausesOf(is),
+    (clause) => clause,
+    (gone, come) => piecesOfStretch(gone.join(""), come.join("")),
+    (text) => ({ how: "same", text }),
+  ).filter(({ text }) => text !== "")
+
+/** Two versions of an item in one text, with what was removed and added. */
+export const compared = (older: readonly Block[], newer: readonly Block[]): ComparedBlock[] =>
+  alongCommon<Block, ComparedBlock>(
+    older,
+    newer,
+    ({ id }) => id,
+    (gone, come) => [
+      ...gone.map(({ kind, text }) => ({ kind, pieces: piecesOf(text, "") })),
+      ...come.map(({ kind, text }) => ({ kind, pieces: piecesOf("", text) })),
+    ],
+    (was, is) => ({
+      kind: is.kind,
+      wasKind: was.kind === is.kind ? undefined : was.kind,
+      pieces: piecesOf(was.text, is.text),
+    }),
+  )

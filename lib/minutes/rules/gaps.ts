@@ -1,0 +1,37 @@
+import type { DecisionGap, MinutesHead } from "../schema/minutes"
+import type { Block } from "../schema/text"
+
+/** What keeps minutes from being signed, as a refusal. */
+export type MinutesGap =
+  | { readonly code: "minutes_empty" }
+  | { readonly code: "minutes_clash"; readonly title: string }
+  | { readonly code: "decision_lacks"; readonly number: number; readonly what: DecisionGap }
+  | { readonly code: "letter_lacks"; readonly what: "issuer" | "series" }
+
+type Checked = {
+  readonly head: MinutesHead
+  readonly votes: readonly string[]
+  readonly items: readonly {
+    readonly title: string
+    readonly blocks: readonly Block[]
+    readonly votes: readonly string[]
+    readonly decisions: readonly { readonly number: number; readonly gaps: readonly DecisionGap[] }[]
+  }[]
+}
+
+export function gapsOf({ head, items, votes }: Checked): MinutesGap[] {
+  const saysSomething = (item: Checked["items"][number]): boolean =>
+    item.votes.length > 0 || item.blocks.some(({ kind }) => kind !== "note")
+  return [
+    ...(votes.length > 0 || items.some(saysSomething) ? [] : [{ code: "minutes_empty" } as const]),
+    ...items
+      .filter(({ blocks }) => blocks.some(({ kind }) => kind === "clash"))
+      .map(({ title }) => ({ code: "minutes_clash", title }) as const),
+    ...items
+      .flatMap(({ decisions }) => decisions)
+      .flatMap(({ number, gaps }) => gaps.map((what) => ({ code: "decision_lacks", number, what }) as const)),
+    ...(["issuer", "series"] as const)
+      .filter((what) => !head[what])
+      .map((what) => ({ code: "letter_lacks", what }) as const),
+  ]
+}

@@ -1,0 +1,27 @@
+import type { Trial } from "./inputs"
+import { WORLD } from "./world"
+
+const { eventId, meetingId } = WORLD
+const item = { meetingId, partId: "item" }
+const begun = (input: object): Trial => ({ input, mayRefuse: ["no_such_minutes"] })
+const ofDelegation = (input: object): Trial => ({
+  input: { eventId, groupId: "none", ...input },
+  mayRefuse: ["no_such_delegation"],
+})
+
+export const minutesInputs: Record<string, Trial> = {
+  startMinutesAction: { input: { meetingId } },
+  minutesHeadAction: begun({ meetingId, head: { title: "纪要" }, shown: [] }),
+  minutesOutlineAction: begun({ meetingId, edit: "add", title: "其他事项" }),
+  minutesDecisionAction: begun({ ...item, blockId: "paragraph", owner: "张三" }),
+  restoreMinutesAction: { input: { ...item, number: 1 }, mayRefuse: ["no_such_minutes", "no_such_minutes_version"] },
+  stepMinutesAction: begun({ meetingId, step: "reopen" }),
+  signMinutesAction: { input: { meetingId, revision: 0 }, mayRefuse: ["no_such_minutes", "letter_own"] },
+  issueMinutesAction: { input: { meetingId, revision: 0 }, mayRefuse: ["no_such_minutes", "letter_unsigned"] },
+  appointRecorderAction: ofDelegation({ participationId: "" }),
+  writeBulletinAction: ofDelegation({ day: "2027-01-12", revision: 0, text: "张三：赞成。" }),
+  answerBulletinAction: {
+    input: { eventId, bulletinId: "none", revision: 1, answer: "confirmed" },
+    mayRefuse: ["no_such_bulletin"],
+  },
+}
