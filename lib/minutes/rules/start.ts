@@ -1,5 +1,5 @@
 import { enumerated } from "@/lib/kernel/listed"
-import type { Category } from "@/lib/people/schema/fields"
+import type { Category } from "@/lib/people/schema"
 import type { NameList } from "../schema/minutes"
 
 /** Somebody whom the meeting was for, or who came. */

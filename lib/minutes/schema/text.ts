@@ -56,6 +56,9 @@ export const syncAnswer = z.union([
       parts: z.array(z.object({ id: z.string(), revision: z.number(), blocks: blockList })),
     }),
   }),
-  z.object({ ok: z.literal(false), refusal: z.looseObject({ code: z.string() }) }),
+  z.object({
+    ok: z.literal(false),
+    refusal: z.object({ code: z.string() }).catchall(z.union([z.string(), z.number(), z.array(z.string())])),
+  }),
 ])
 export type Synced = Extract<z.output<typeof syncAnswer>, { ok: true }>["value"]

@@ -94,7 +94,7 @@ export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typ
       answerBy: null,
       wantsAnswer: false,
       meetingId,
-      asksAbout: "MEETING" as const,
+      asksAbout: "NOTICE" as const,
       audience: { ...audience.parse({}), participationIds: readersOf(desk) },
       letterId: row.letter.id,
     }

@@ -112,6 +112,7 @@ function variantsOf(path: string): Asked[] {
     "/api/events/[eventId]/documents/event-file": [{ search: "personal=yes" }],
     "/api/events/[eventId]/documents/absences": [{ search: `paper=statistics&period=2026&person=${participationId}` }],
     "/api/events/[eventId]/documents/letter": [{ search: `letterId=${event.letterId}` }],
+    "/api/events/[eventId]/documents/bulletin": [{ search: `bulletinId=${event.bulletinId}` }],
     "/feeds/[token]/calendar.ics": [{ params: { token: event.feedToken } }],
     "/s/[token]": [{ params: { token: event.standingToken } }],
     "/s/[token]/teams/[teamId]": [{ params: { token: event.standingToken } }],

@@ -6,6 +6,8 @@ import { issueStandingLink } from "@/lib/directory/store/standing-links"
 import { reportIncidentAsk } from "@/lib/incidents/schema"
 import { reportIncident } from "@/lib/incidents/store/log"
 import { draftLetter } from "@/lib/letters/store/letters"
+import { writeBulletin } from "@/lib/minutes/store/bulletins"
+import { startMinutes } from "@/lib/minutes/store/start"
 import { db } from "@/lib/platform/db"
 import { draftSheetAsk } from "@/lib/run-sheet/schema"
 import { draftRunSheet } from "@/lib/run-sheet/store/edit"
@@ -149,6 +151,10 @@ export async function eventWithSecrets() {
   await db().sitting.create({ data: { eventId, name: "午餐", startsAt: later(60), endsAt: later(120) } })
   const materialId = await readablePaper(organiser, { eventId, meetingId, collectorIds: [idOf("周海燕")] }, later(0))
   const { letterId } = accepted(await draftLetter(organiser, { eventId, kind: "meeting", meetingId }))
+  accepted(await startMinutes(organiser, { meetingId }, later(0)))
+  const { id: groupId } = await db().group.findFirstOrThrow({ where: { eventId, kind: "DELEGATION" } })
+  const bulletin = { eventId, groupId, day: "2027-01-13", revision: 0, text: "张三：赞成。", state: "sent" } as const
+  accepted(await writeBulletin(organiser, bulletin, later(0)))
   const { id: recipientId } = await db().noticeRecipient.findFirstOrThrow({ where: { participationId: idOf("张三") } })
   const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: session.planId } })
   const { roomId } = await db().hall.findUniqueOrThrow({ where: { id: hallId } })
@@ -186,6 +192,7 @@ export async function eventWithSecrets() {
     standingToken: tokenIn(standing?.path ?? null),
     workerId: idOf("周海燕"),
     letterId,
+    bulletinId: (await db().bulletin.findFirstOrThrow()).id,
     params: { ...ids, planId: session.planId, fileId: entry?.id ?? "" },
     incidentId,
     electionId: election.id,

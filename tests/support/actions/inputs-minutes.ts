@@ -16,7 +16,11 @@ export const minutesInputs: Record<string, Trial> = {
   minutesDecisionAction: begun({ ...item, blockId: "paragraph", owner: "张三" }),
   restoreMinutesAction: { input: { ...item, number: 1 }, mayRefuse: ["no_such_minutes", "no_such_minutes_version"] },
   stepMinutesAction: begun({ meetingId, step: "reopen" }),
-  signMinutesAction: { input: { meetingId, revision: 0 }, mayRefuse: ["no_such_minutes", "letter_own"] },
+  signMinutesAction: {
+    input: { meetingId, revision: 0 },
+    allowedFor: ["checker"],
+    mayRefuse: ["no_such_minutes", "letter_own"],
+  },
   issueMinutesAction: { input: { meetingId, revision: 0 }, mayRefuse: ["no_such_minutes", "letter_unsigned"] },
   appointRecorderAction: ofDelegation({ participationId: "" }),
   writeBulletinAction: ofDelegation({ day: "2027-01-12", revision: 0, text: "张三：赞成。" }),

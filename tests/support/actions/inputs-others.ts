@@ -68,6 +68,8 @@ export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   endorse: { presenceId: leaveId, decision: "APPROVED" },
   "name-approver": { unit: "教育局", role: "approver", participationId: staffId },
   channels: { 0: "mail" },
+  "write-bulletin": { groupId: "none", day: "2027-01-12", revision: "0", text: "张三：赞成。" },
+  "answer-bulletin": { bulletinId: "none", revision: "1", answer: "confirmed" },
   "accept-tasks": {},
   "save-note": { materialId: "paper", version: "1", page: "1", text: "" },
   "finish-task": { taskId, result: "已发完" },

@@ -34,6 +34,7 @@ import { MATERIAL_LIMITS as PAPERS } from "@/lib/materials/schema"
 import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
 import * as programme from "@/lib/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/meetings/store/import"
+import { MINUTES_LIMITS as MINUTES } from "@/lib/minutes/schema/text"
 import { NAME_LIMIT } from "@/lib/people/schema"
 import { LONGEST as LONGEST_ASIDE, WAITING } from "@/lib/platform/aside"
 import { LARGEST as LARGEST_BODY, STRANGERS } from "@/lib/platform/body-guard"
@@ -110,6 +111,12 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: `${PAPERS.fileMb} MB, and ${PAPERS.eventMb} MB for all of an event; ${PDF_WORK.seconds} s and ${PDF_WORK.memoryMb} MB to read it or to draw a page`,
       rows: n`${PAPERS.pages} pages; ${PAPERS.papers} papers in an event, each with ${PAPERS.versions} versions and ${PAPERS.copies} copies`,
     },
+    {
+      input: "The record of a meeting",
+      size: n`${MINUTES.characters} characters under one item`,
+      rows: n`${MINUTES.items} items, each with ${MINUTES.paragraphs} paragraphs and its latest ${MINUTES.versions} versions`,
+    },
+    { input: "A delegation's bulletin", size: n`${MINUTES.bulletin} characters` },
     { input: "A unit's receipt", rows: n`${MOST_RECEIPT_LINES} people` },
     { input: "A pasted notice of holidays", size: n`${LONGEST_NOTICE} characters` },
     { input: "A template of tasks", rows: n`${MOST_ITEMS} tasks` },
