@@ -68,7 +68,8 @@ export const decisionAsk = ofItem.extend({
 export const issueAsk = minutesAsk.extend({ revision: z.int32() })
 export const signAsk = issueAsk.extend({ serial: z.int().min(1).max(99_999).optional() })
 export const stepAsk = z.discriminatedUnion("step", [
-  minutesAsk.extend({ step: z.enum(["submit", "reopen", "correct", "dropCorrection", "remove"]) }),
+  minutesAsk.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
+  minutesAsk.extend({ step: z.literal("submit"), signerId: idInput }),
   minutesAsk.extend({ step: z.literal("return"), note: z.string().trim().min(1).max(500) }),
 ])
 

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { writeAudit } from "@/lib/audit/store"
 import { mayCheckVersion } from "@/lib/events/policy"
 import type { Membership } from "@/lib/events/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -14,6 +15,7 @@ import { audience } from "@/lib/notices/schema"
 import { writeNotice } from "@/lib/notices/store/send"
 import { mayWriteMinutes } from "../policy"
 import type { MinutesDesk } from "../queries/minutes"
+import { signersFor } from "../queries/signers"
 import { gapsOf } from "../rules/gaps"
 import { correctedBy, minutesPaper, saysTheSame } from "../rules/paper"
 import type { issueAsk, signAsk, stepAsk } from "../schema/minutes"
@@ -118,6 +120,18 @@ export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typ
     return accept(null)
   })
 
+/** Lets whoever is asked to sign see the event. Refuses minutes_no_signer. */
+async function admitSigner(desk: InMinutes, actor: Actor, userId: string): Promise<Outcome<null>> {
+  const { tx, event } = desk
+  const signer = (await signersFor(actor, desk, tx)).find(({ id }) => id === userId)
+  if (!signer) return refuse({ code: "minutes_no_signer" })
+  if (!signer.isOutside) return accept(null)
+  await tx.eventMember.create({ data: { eventId: event.id, userId } })
+  const subject = { kind: "account", id: userId, title: signer.name }
+  await writeAudit(tx, actor, { eventId: event.id, action: "event.member_add", subject })
+  return accept(null)
+}
+
 /** What a step writes. Null: the minutes are there already. */
 function stageAfter({ row, stage, written }: InMinutes, ask: z.output<typeof stepAsk>): Outcome<Stage | null> {
   if (ask.step === "correct") return accept(stage === "issued" ? { correctsId: row.letterId, letterId: null } : null)
@@ -139,7 +153,7 @@ function stageAfter({ row, stage, written }: InMinutes, ask: z.output<typeof ste
 /**
  * `submit` puts minutes before those who sign, who may `return` them. `reopen` takes them back, with their signature. `correct` opens
  * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while nothing has changed. `remove` deletes
- * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, and `gapsOf`.
+ * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, and `gapsOf`.
  */
 export const stepMinutes = (actor: Actor, ask: z.output<typeof stepAsk>, now: Date) =>
   inMinutes(actor, ask.meetingId, now, ask.step === "return" ? maySign : mayWriteMinutes, async (desk) => {
@@ -155,6 +169,8 @@ export const stepMinutes = (actor: Actor, ask: z.output<typeof stepAsk>, now: Da
     const next = stageAfter(desk, ask)
     if (!next.ok) return next
     if (!next.value) return accept(null)
+    const admitted = ask.step === "submit" ? await admitSigner(desk, actor, ask.signerId) : null
+    if (admitted && !admitted.ok) return admitted
     if (ask.step === "return" || ask.step === "reopen") await unsign(tx, row)
     if (ask.step === "dropCorrection") await dropUnsent()
     await writeStage(desk, next.value)

@@ -8,6 +8,7 @@ import { colonOf } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { LetterPaper } from "@/lib/letters/schema/paper"
+import { signersFor } from "@/lib/minutes/queries/signers"
 import { gapsOf } from "@/lib/minutes/rules/gaps"
 import { minutesPath } from "@/lib/minutes/schema/minutes"
 import { paperOfMinutes } from "@/lib/minutes/store/files"
@@ -88,7 +89,12 @@ export default async function IssuePage(props: MinutesPageProps) {
       {isStale ? <Callout tone="amber" title={refusals("minutes_stale")} /> : null}
       <Panel padded title={t("issue.title")} aside={signed}>
         <p className="mt-0 mb-3 text-ink-2">{t(`issue.next.${stage}`)}</p>
-        <Steps actor={actor} desk={desk} isComplete={gaps.length === 0} />
+        <Steps
+          actor={actor}
+          desk={desk}
+          isComplete={gaps.length === 0}
+          signers={editable ? await signersFor(actor, desk) : []}
+        />
       </Panel>
       <Panel
         padded

@@ -1,7 +1,8 @@
 import { useTranslations } from "next-intl"
-import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
 import { mayCheckVersion } from "@/lib/events/policy"
 import type { UserActor } from "@/lib/kernel/actor"
 import { mayWriteMinutes } from "@/lib/minutes/policy"
@@ -10,10 +11,15 @@ import { readersOf } from "@/lib/minutes/store/issue"
 import { maySendNotices } from "@/lib/notices/policy"
 import { issueMinutesAction, signMinutesAction, stepMinutesAction } from "../actions"
 
-type Props = { actor: UserActor; desk: MinutesDesk; isComplete: boolean }
+type Props = {
+  actor: UserActor
+  desk: MinutesDesk
+  isComplete: boolean
+  signers: readonly { id: string; name: string }[]
+}
 
 /** What this user can do next with the minutes, and the ways back. */
-export function Steps({ actor, desk, isComplete }: Props) {
+export function Steps({ actor, desk, isComplete, signers }: Props) {
   const t = useTranslations("minutes")
   const letters = useTranslations("letters")
   const { row, stage, membership, meeting, event, written, isStale } = desk
@@ -47,12 +53,18 @@ export function Steps({ actor, desk, isComplete }: Props) {
         </FormDialog>
       ) : null}
       {mayWrite && !maySign && isComplete && stage === "draft" ? (
-        <ActionButton
+        <FormDialog
           tone="primary"
           label={t("steps.submit")}
+          lead={t(signers.length > 0 ? "steps.submitLead" : "steps.noSigner")}
+          submit={t("steps.submit")}
           action={stepMinutesAction}
-          input={{ meetingId, step: "submit" }}
-        />
+          fixed={{ meetingId, step: "submit" }}
+        >
+          <SelectField name="signerId" label={t("steps.signer")} required>
+            {namedOptions(signers)}
+          </SelectField>
+        </FormDialog>
       ) : null}
       {stage === "signed" && !isStale && isComplete && maySendNotices(actor, membership) ? (
         <FormDialog
