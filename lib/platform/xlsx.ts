@@ -1,4 +1,5 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { storable } from "@/lib/kernel/storable"
 import type { Table } from "@/lib/sheets/sheet"
 import { Allowance, MAX_FILE_BYTES, type ReadRefusal, Unreadable, unreadable } from "./xlsx/limits"
 import { storableTable } from "./xlsx/storable-table"
@@ -19,6 +20,8 @@ const isCompoundFile = (bytes: Uint8Array): boolean => startsWith(bytes, 0xd0, 0
 /** The records of an old workbook without a compound file around them, as small export libraries write them. */
 const isBareWorkbook = (bytes: Uint8Array): boolean =>
   [0, 2, 4, 8].some((version) => startsWith(bytes, 0x09, version)) && (bytes[2] ?? 0) <= 0x10 && bytes[3] === 0
+
+const isWord = (zip: Zip): boolean => [...zip.names].some((part) => /^word\/document\d*\.xml$/.test(part))
 
 function sheetsOfWorkbook(zip: Zip): Table[] {
   const book = readWorkbook(zip)
@@ -43,8 +46,7 @@ async function tablesOf({ name, bytes }: SpreadsheetFile): Promise<Table[]> {
   const title = name.replace(/^.*[\\/]/, "").replace(/\.\w+$/, "")
   if (!isZip(bytes)) return readText(bytes, title)
   const zip = openZip(bytes)
-  const isWord = [...zip.names].some((part) => /^word\/document\d*\.xml$/.test(part))
-  return isWord ? (await import("./xlsx/word")).readWord(zip, title) : sheetsOfWorkbook(zip)
+  return isWord(zip) ? (await import("./xlsx/word")).readWord(zip, title) : sheetsOfWorkbook(zip)
 }
 
 /**
@@ -56,6 +58,21 @@ export async function readTables(file: SpreadsheetFile): Promise<Outcome<Table[]
   try {
     const tables = (await tablesOf(file)).map(storableTable)
     return tables.some((table) => table.rows.length > 0) ? accept(tables) : refuse({ code: "file_empty" })
+  } catch (error) {
+    if (error instanceof Unreadable) return refuse(error.refusal)
+    throw error
+  }
+}
+
+/** The paragraphs of a Word document (.docx) and of its table cells, in their order. Any other file is refused as `file_not_a_document`. */
+export async function readDocumentLines({ bytes }: SpreadsheetFile): Promise<Outcome<string[]>> {
+  try {
+    if (bytes.byteLength === 0) return refuse({ code: "file_empty" })
+    if (bytes.byteLength > MAX_FILE_BYTES) return refuse({ code: "file_too_big", limitMb: MAX_FILE_BYTES / 1048576 })
+    const zip = isZip(bytes) ? openZip(bytes) : null
+    if (!zip || !isWord(zip)) return refuse({ code: "file_not_a_document" })
+    const lines = (await (await import("./xlsx/word")).readWordLines(zip)).map(storable)
+    return lines.length > 0 ? accept(lines) : refuse({ code: "file_empty" })
   } catch (error) {
     if (error instanceof Unreadable) return refuse(error.refusal)
     throw error

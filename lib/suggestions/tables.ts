@@ -30,7 +30,7 @@ export const suggestionTables = {
       enteredBy: account(),
       handedOverOn: anyDay,
     },
-    { ...office, internal: "wasMotion serial version isOpen proposal handedInAt terms titleTerms revision" },
+    { ...office, internal: "wasMotion serial version isOpen proposal handedInAt terms titleTerms" },
   ),
   SuggestionText: localTable(
     { suggestionId, title: prose(), cause: prose(), grounds: prose(), plan: prose(), byName: prose() },

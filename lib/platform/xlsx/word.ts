@@ -2,7 +2,7 @@ import mammoth from "mammoth"
 import type { Table } from "@/lib/sheets/sheet"
 import { readCsv } from "./csv"
 import { tablesAmong } from "./html"
-import { blocksOf } from "./html-blocks"
+import { type Block, blocksOf } from "./html-blocks"
 import { MAX_WORD_BYTES, unreadable } from "./limits"
 import type { Zip } from "./zip"
 import { writeZip } from "./zip-write"
@@ -17,8 +17,8 @@ function textParts(zip: Zip): Buffer {
   return writeZip(parts)
 }
 
-/** The tables of a Word document (.docx) with tracked changes accepted. One without a table is read as its lines of text. */
-export async function readWord(zip: Zip, name: string): Promise<Table[]> {
+/** The paragraphs and tables of a Word document (.docx), with tracked changes accepted. */
+async function wordBlocks(zip: Zip): Promise<Block[]> {
   const options = {
     includeEmbeddedStyleMap: false,
     externalFileAccess: false,
@@ -27,8 +27,21 @@ export async function readWord(zip: Zip, name: string): Promise<Table[]> {
   const { value: html } = await mammoth
     .convertToHtml({ buffer: textParts(zip) }, options)
     .catch(() => unreadable({ code: "file_broken" }))
-  const blocks = blocksOf(html, true)
+  return blocksOf(html, true)
+}
+
+/** The tables of a Word document. One without a table is read as its lines of text. */
+export async function readWord(zip: Zip, name: string): Promise<Table[]> {
+  const blocks = await wordBlocks(zip)
   return blocks.every((block) => typeof block === "string")
     ? [readCsv(blocks.join("\n"), name)]
     : tablesAmong(blocks, name)
+}
+
+/** Its paragraphs, those in cells among them. A tab divides a paragraph, as between the fields of a form. */
+export async function readWordLines(zip: Zip): Promise<string[]> {
+  const texts = (await wordBlocks(zip)).flatMap((block) =>
+    typeof block === "string" ? block : block.flatMap(({ cells }) => cells.map(({ text }) => text)),
+  )
+  return texts.flatMap((text) => text.split(/[\n\t]/)).flatMap((line) => line.trim() || [])
 }

@@ -24,3 +24,8 @@ export const readableBy = (personId: string): Prisma.SuggestionWhereInput => ({
 export const AT_DESK = {
   OR: [{ state: { not: "draft" } }, { enteredBy: { not: "" } }],
 } satisfies Prisma.SuggestionWhereInput
+
+/** The items whose title has this text. */
+export const titleHas = (text: string): Prisma.SuggestionWhereInput => ({
+  title: { contains: text.replace(/[\\%_]/g, "\\$&"), mode: "insensitive" },
+})

@@ -16,3 +16,12 @@ export type Intake = {
   readonly closesAt: Date | null
   readonly signersNeeded: number
 }
+
+/** Somebody on the list of an intake. `inOffice`: they hold their mandate and may exercise it. */
+export type ListedDeputy = {
+  readonly personId: string
+  readonly name: string
+  readonly delegation: string
+  readonly unit: string
+  readonly inOffice: boolean
+}

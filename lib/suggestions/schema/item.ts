@@ -1,3 +1,5 @@
+import type { Intake } from "./intake"
+
 /** 议案 and 建议. */
 export const ITEM_KINDS = ["suggestion", "motion"] as const
 export type ItemKind = (typeof ITEM_KINDS)[number]
@@ -36,3 +38,55 @@ export const ITEM_LIMITS = {
   /** Items of one change at the desk. */
   bulk: 1000,
 } as const
+
+export type Signer = {
+  readonly id: string
+  readonly personId: string | null
+  readonly name: string
+  readonly delegation: string
+  readonly position: number
+  readonly answer: SignerAnswer
+  readonly signedVersion: number | null
+  readonly answeredAt: Date | null
+  readonly onPaper: boolean
+}
+
+export type ItemUnit = { readonly name: string; readonly part: UnitPart }
+
+/** An item with its present text. prisma/schema/suggestions.prisma explains the fields. */
+export type Item = {
+  readonly id: string
+  readonly intake: Intake
+  readonly kind: ItemKind
+  readonly state: ItemState
+  readonly wasMotion: boolean
+  readonly number: string
+  readonly version: number
+  readonly text: ItemText
+  readonly subject: string
+  readonly delegation: string
+  readonly contact: string
+  readonly isOpen: boolean
+  readonly mergedIntoId: string | null
+  readonly reason: string
+  readonly proposal: MotionProposal | ""
+  readonly enteredBy: string
+  readonly handedInAt: Date | null
+  readonly handedOverOn: string
+  /** The first signer first. */
+  readonly signers: readonly Signer[]
+  /** Those that have it; before the hand-over, those that are planned. */
+  readonly units: readonly ItemUnit[]
+}
+
+/** The signatures of a motion, as of its deadline once that has passed. */
+export type MotionCount = {
+  readonly valid: number
+  readonly needed: number
+  /** Who has signed, and does not count because their mandate has ended. */
+  readonly ended: readonly string[]
+  /** It was handed in after the deadline. */
+  readonly isLate: boolean
+  /** The deadline has passed. */
+  readonly isFinal: boolean
+}
