@@ -66,7 +66,10 @@ export async function openIntakesOf({ personId }: LinkedAuthor, now: Date): Prom
 
 /** So many of a deputy's own items are listed, and so many open ones on a page. */
 const LISTED = { own: 300, open: 30 }
-const NEWEST: Prisma.SuggestionOrderByWithRelationInput[] = [{ handedInAt: { sort: "desc", nulls: "first" } }, { id: "desc" }]
+const NEWEST: Prisma.SuggestionOrderByWithRelationInput[] = [
+  { handedInAt: { sort: "desc", nulls: "first" } },
+  { id: "desc" },
+]
 
 /** A deputy's first page. `q` and `page` choose among the items that are open to all. */
 export async function ownOverview(author: LinkedAuthor, { q, page }: { q: string; page: number }, now: Date) {

@@ -1,8 +1,8 @@
 import { bodiesOf } from "@/lib/directory/queries/bodies"
 import { keeperChoices } from "@/lib/directory/queries/body-pages"
 import { visibleEvents } from "@/lib/events/queries/list"
-import type { Prisma } from "@/lib/generated/prisma/client"
 import { supervisorsFor } from "@/lib/follow-up/queries/items"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
@@ -41,7 +41,14 @@ export async function unitNames(tx: Tx, actor: Actor): Promise<string[]> {
 async function deskChoices(actor: Actor, now: Date) {
   const { zone } = await officeSettingsOf()
   const { subjects } = await suggestionSettingsOf()
-  return { zone, today: dayOf(now, zone), subjects, units: await unitNames(db(), actor), supervisors: await supervisorsFor(actor), userId: actorId(actor) }
+  return {
+    zone,
+    today: dayOf(now, zone),
+    subjects,
+    units: await unitNames(db(), actor),
+    supervisors: await supervisorsFor(actor),
+    userId: actorId(actor),
+  }
 }
 export type DeskChoices = Awaited<ReturnType<typeof deskChoices>>
 
@@ -55,7 +62,11 @@ export async function intakeSources(actor: Actor): Promise<{ value: string; name
   })
   const bodies = (await bodiesOf(actor)).filter(({ kind }) => kind !== "staff")
   return [
-    ...events.map(({ id, title, startsOn }) => ({ value: `event:${id}`, name: title, year: Number(startsOn.slice(0, 4)) })),
+    ...events.map(({ id, title, startsOn }) => ({
+      value: `event:${id}`,
+      name: title,
+      year: Number(startsOn.slice(0, 4)),
+    })),
     ...bodies.map(({ id, name, term }) => ({ value: `body:${id}`, name: `${name} ${term}`.trim(), year: null })),
   ]
 }
@@ -81,7 +92,11 @@ export async function deskPage(actor: Actor, view: DeskView, now: Date) {
   const pages = Math.max(1, Math.ceil(total / PAGE))
   const page = Math.min(view.page, pages)
   const rows = await readItems(db(), where, { skip: (page - 1) * PAGE, take: PAGE })
-  const motions = await readItems(db(), { intakeId: intake.id, kind: "motion", state: { in: ["handedIn", "accepted"] } })
+  const motions = await readItems(db(), {
+    intakeId: intake.id,
+    kind: "motion",
+    state: { in: ["handedIn", "accepted"] },
+  })
   const mains = await db().suggestion.findMany({
     where: { id: { in: rows.map(({ mergedIntoId }) => mergedIntoId).filter((id) => id !== null) } },
     select: { id: true, number: true },

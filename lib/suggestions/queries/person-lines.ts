@@ -5,7 +5,13 @@ import type { PersonLine, PersonLines } from "@/lib/nouns/schema/person-lines"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 
 const found = z.array(
-  z.object({ isOpen: z.boolean(), deadline: z.number().nullable(), toSign: z.number(), sentBack: z.number(), own: z.number() }),
+  z.object({
+    isOpen: z.boolean(),
+    deadline: z.number().nullable(),
+    toSign: z.number(),
+    sentBack: z.number(),
+    own: z.number(),
+  }),
 )
 
 /** One row for a deputy whose link opens motions and suggestions (`authorOfDelegate`). `toSign` follows `isOpenToSign`. */
@@ -28,7 +34,11 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
 
 export const lines: PersonLines["lines"] = (given) =>
   found.parse(given).flatMap(({ isOpen, deadline, toSign, sentBack, own }) => {
-    const line = (key: string, urgency: PersonLine["urgency"], values: PersonLine["sentence"]["values"]): PersonLine => ({
+    const line = (
+      key: string,
+      urgency: PersonLine["urgency"],
+      values: PersonLine["sentence"]["values"],
+    ): PersonLine => ({
       at: null,
       urgency,
       sentence: { key: `personLines.${key}`, values },

@@ -13,7 +13,11 @@ const MOST = 5
 export async function search({ actor, query, locale }: SearchQuestion): Promise<SearchHit[]> {
   if (!(await atDesk(actor))) return []
   const words = { t: wordsFor(locale, "suggestions"), locale }
-  const items = await readItems(db(), { ...titleHas(query), ...AT_DESK }, { orderBy: { handedInAt: "desc" }, take: MOST })
+  const items = await readItems(
+    db(),
+    { ...titleHas(query), ...AT_DESK },
+    { orderBy: { handedInAt: "desc" }, take: MOST },
+  )
   return items.map((item) => ({
     kind: "suggestion",
     key: item.id,

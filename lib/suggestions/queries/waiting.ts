@@ -24,7 +24,9 @@ export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
   const t = wordsFor(locale, "suggestions")
   const { periods } = await suggestionSettingsOf()
   const { ownDays } = await officeSettingsOf()
-  const intakes = await db().suggestionIntake.findMany({ where: { id: { in: groups.map(({ intakeId }) => intakeId) } } })
+  const intakes = await db().suggestionIntake.findMany({
+    where: { id: { in: groups.map(({ intakeId }) => intakeId) } },
+  })
   const common = { kind: t("waiting.kind"), button: t("waiting.open"), marks: "suggestionDesk" }
   const piles = intakes.flatMap((intake) =>
     groups

@@ -38,7 +38,8 @@ function labelled(line: string): { field: Field; value: string; isBare: boolean 
 /** 为此，提出如下建议： and 建议如下： begin the proposal, and stay in it. */
 const leadsToPlan = (line: string): boolean =>
   /^(?:为此|因此|据此|鉴此)[，,]?.{0,8}建议/.test(line) || (line.length <= 40 && /建议(?:如下)?[：:]$/.test(line))
-const looksLikeTitle = (line: string): boolean => line.length <= ITEM_LIMITS.title && /^关于.*(?:建议|议案|意见)$/.test(line)
+const looksLikeTitle = (line: string): boolean =>
+  line.length <= ITEM_LIMITS.title && /^关于.*(?:建议|议案|意见)$/.test(line)
 
 /** Reads a motion or a suggestion from the paragraphs and cells of a document, in their order. Every line lands somewhere. */
 export function itemOfLines(lines: readonly string[]): ReadItem {

@@ -6,10 +6,30 @@ import type { Intake } from "../schema/intake"
 import { ITEM_KINDS, type Item, type MotionCount, STANDING_STATES } from "../schema/item"
 import { fallsShort, isPastDeadline, leadOf, signedBy } from "./signers"
 import { shownParts } from "./text"
-import { authorWords, countWords, numberWords, partWords, signerWords, titleWords, unitWords, type Words } from "./words"
+import {
+  authorWords,
+  countWords,
+  numberWords,
+  partWords,
+  signerWords,
+  titleWords,
+  unitWords,
+  type Words,
+} from "./words"
 
 export type PaperWords = Words & { readonly zone: string; readonly now: Date }
-type Column = "number" | "title" | "author" | "delegation" | "subject" | "units" | "remark" | "count" | "proposal" | "reason" | "items"
+type Column =
+  | "number"
+  | "title"
+  | "author"
+  | "delegation"
+  | "subject"
+  | "units"
+  | "remark"
+  | "count"
+  | "proposal"
+  | "reason"
+  | "items"
 
 export const isAccepted = ({ state }: Item): boolean => state === "accepted" || state === "handedOver"
 
@@ -39,7 +59,15 @@ function remarkOf(item: Item, all: readonly Item[], { t, locale }: Words): strin
 export function cataloguePaper(intake: Intake, items: readonly Item[], words: PaperWords): ReportPaper {
   const { t } = words
   const accepted = items.filter(isAccepted)
-  const widths = [["number", 6], ["title", 34], ["author", 12], ["delegation", 13], ["subject", 9], ["units", 24], ["remark", 10]] as const
+  const widths = [
+    ["number", 6],
+    ["title", 34],
+    ["author", 12],
+    ["delegation", 13],
+    ["subject", 9],
+    ["units", 24],
+    ["remark", 10],
+  ] as const
   const blocks = ITEM_KINDS.toReversed().flatMap((kind) => {
     const rows = accepted
       .filter((item) => item.kind === kind)
@@ -57,7 +85,12 @@ export function cataloguePaper(intake: Intake, items: readonly Item[], words: Pa
   return { title: t("paper.catalogue"), subtitle: intake.title, landscape: true, blocks }
 }
 
-function motionBlocks(intake: Intake, items: readonly Item[], counts: ReadonlyMap<string, MotionCount>, words: PaperWords) {
+function motionBlocks(
+  intake: Intake,
+  items: readonly Item[],
+  counts: ReadonlyMap<string, MotionCount>,
+  words: PaperWords,
+) {
   const { t, zone, locale, now } = words
   const isSound = ({ id }: Item): boolean => {
     const count = counts.get(id)
@@ -81,11 +114,30 @@ function motionBlocks(intake: Intake, items: readonly Item[], counts: ReadonlyMa
     const count = counts.get(id)
     return count ? countWords(count, words) : ""
   }
-  const first = [["number", 6], ["title", 30], ["author", 12]] as const
+  const first = [
+    ["number", 6],
+    ["title", 30],
+    ["author", 12],
+  ] as const
   const tables = [
-    table(words, t("paper.sound"), [...first, ["proposal", 26]], sound.map((item) => [...head(item), t(`proposals.${item.proposal || "none"}`)])),
-    table(words, t("paper.turned"), [...first, ["reason", 26]], turned.map((item) => [...head(item), item.reason || t("paper.byAuthor")])),
-    table(words, t("paper.undecided"), [...first, ["count", 26]], undecided.map((item) => [...head(item), countOf(item)])),
+    table(
+      words,
+      t("paper.sound"),
+      [...first, ["proposal", 26]],
+      sound.map((item) => [...head(item), t(`proposals.${item.proposal || "none"}`)]),
+    ),
+    table(
+      words,
+      t("paper.turned"),
+      [...first, ["reason", 26]],
+      turned.map((item) => [...head(item), item.reason || t("paper.byAuthor")]),
+    ),
+    table(
+      words,
+      t("paper.undecided"),
+      [...first, ["count", 26]],
+      undecided.map((item) => [...head(item), countOf(item)]),
+    ),
   ]
   const text = t(figures.all === 0 ? "paper.noMotions" : "paper.motions", figures)
   const blocks: ReportBlock[] = [{ kind: "text", text }, ...tables.filter(({ rows }) => rows.length > 0)]
@@ -122,7 +174,19 @@ export function reportPaper(
       { kind: "text", text: t("paper.presidium") },
       ...motions.blocks,
       { kind: "text", text: t("paper.suggestions", figures) },
-      ...(bySubject.length > 0 ? [table(words, t("paper.bySubject"), [["subject", 30], ["items", 10]], bySubject)] : []),
+      ...(bySubject.length > 0
+        ? [
+            table(
+              words,
+              t("paper.bySubject"),
+              [
+                ["subject", 30],
+                ["items", 10],
+              ],
+              bySubject,
+            ),
+          ]
+        : []),
       { kind: "text", text: t("paper.closing") },
       { kind: "signatures", labels: [t("paper.committee"), t("paper.day")] },
     ],

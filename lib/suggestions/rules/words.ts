@@ -1,7 +1,15 @@
 import type { Translator } from "next-intl"
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { type Item, type ItemKind, type ItemState, type MotionCount, type Signer, type TEXT_PARTS, UNIT_PARTS } from "../schema/item"
+import {
+  type Item,
+  type ItemKind,
+  type ItemState,
+  type MotionCount,
+  type Signer,
+  type TEXT_PARTS,
+  UNIT_PARTS,
+} from "../schema/item"
 import { leadOf, signedBy } from "./signers"
 
 export type Words = { readonly t: Translator<"suggestions">; readonly locale: Locale }

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import { reportFormat } from "@/lib/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/events/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { reportFormat } from "@/lib/documents/schema/report"
 import { ITEM_KINDS, ITEM_LIMITS, ITEM_STATES, MOTION_PROPOSALS } from "./item"
 import { suggestionSettings } from "./settings"
 
@@ -103,7 +103,10 @@ export type HandlingMode = (typeof HANDLING_MODES)[number]
 const unitChoice = z.object({
   mode: z.enum(HANDLING_MODES).default("alone"),
   unit: short(100),
-  others: z.array(short(100)).max(ITEM_LIMITS.units - 1).default([]),
+  others: z
+    .array(short(100))
+    .max(ITEM_LIMITS.units - 1)
+    .default([]),
 })
 export type UnitChoice = z.output<typeof unitChoice>
 /** `addsUnits`: a name that the directory lacks becomes a new unit. */

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { accept, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { motionCounts } from "../queries/deputies"
 import { suggestionSettingsOf } from "../queries/desk"
 import { lockItems } from "../queries/items"
@@ -68,31 +68,47 @@ export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reas
 
 /** Records that items are withdrawn; for a motion, with the presidium's consent. */
 export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonAsk>, now: Date) =>
-  onItems<number>(actor, { itemIds, states: [...STANDING_STATES, "sentBack", "withdrawn"] }, now, async (writing, items) => {
-    for (const item of items.filter(({ state }) => state !== "withdrawn")) {
-      const withdrawn = await withdrawItem(writing, item, reason)
-      if (!withdrawn.ok) return withdrawn
-    }
-    return accept(items.length)
-  })
+  onItems<number>(
+    actor,
+    { itemIds, states: [...STANDING_STATES, "sentBack", "withdrawn"] },
+    now,
+    async (writing, items) => {
+      for (const item of items.filter(({ state }) => state !== "withdrawn")) {
+        const withdrawn = await withdrawItem(writing, item, reason)
+        if (!withdrawn.ok) return withdrawn
+      }
+      return accept(items.length)
+    },
+  )
 
 /**
  * Takes an acceptance, a sending back or a withdrawal back: the items are to be checked again, and keep their numbers. Refusals:
  * suggestion_being_rewritten, suggestion_sent_twice.
  */
 export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, now: Date) =>
-  onItems<number>(actor, { itemIds, states: ["handedIn", "accepted", "sentBack", "withdrawn"] }, now, async (writing, items) => {
-    const changed = items.filter(({ state }) => state !== "handedIn")
-    for (const item of changed) {
-      const lead = leadOf(item)
-      if (lead && lead.answer !== "signed") return refuse({ code: "suggestion_being_rewritten", title: item.text.title })
-      const twin = item.state !== "accepted" && (await twinFault(writing.tx, item, lead?.personId ?? null))
-      if (twin) return refuse(twin)
-    }
-    await leaveMerges(writing.tx, changed)
-    await changeItems(writing, "check_again", changed, { state: "handedIn", reason: "", handedOverOn: "", proposal: "" })
-    return accept(items.length)
-  })
+  onItems<number>(
+    actor,
+    { itemIds, states: ["handedIn", "accepted", "sentBack", "withdrawn"] },
+    now,
+    async (writing, items) => {
+      const changed = items.filter(({ state }) => state !== "handedIn")
+      for (const item of changed) {
+        const lead = leadOf(item)
+        if (lead && lead.answer !== "signed")
+          return refuse({ code: "suggestion_being_rewritten", title: item.text.title })
+        const twin = item.state !== "accepted" && (await twinFault(writing.tx, item, lead?.personId ?? null))
+        if (twin) return refuse(twin)
+      }
+      await leaveMerges(writing.tx, changed)
+      await changeItems(writing, "check_again", changed, {
+        state: "handedIn",
+        reason: "",
+        handedOverOn: "",
+        proposal: "",
+      })
+      return accept(items.length)
+    },
+  )
 
 /** Makes motions suggestions, and accepts them as such. Refuses not_a_motion. */
 export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<typeof reasonAsk>, now: Date) =>
@@ -138,10 +154,15 @@ export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjec
 
 /** Opens accepted items to all deputies, or closes them. */
 export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openAsk>, now: Date) =>
-  onItems<number>(actor, { itemIds, states: isOpen ? ["accepted", "handedOver"] : ITEM_STATES }, now, async (writing, items) => {
-    await changeItems(writing, isOpen ? "open" : "close", items, { isOpen })
-    return accept(items.length)
-  })
+  onItems<number>(
+    actor,
+    { itemIds, states: isOpen ? ["accepted", "handedOver"] : ITEM_STATES },
+    now,
+    async (writing, items) => {
+      await changeItems(writing, isOpen ? "open" : "close", items, { isOpen })
+      return accept(items.length)
+    },
+  )
 
 /** Corrects the number of an item. Refuses suggestion_number_taken. */
 export const renumberItem = (actor: Actor, ask: Ask<typeof numberAsk>, now: Date) =>
@@ -183,7 +204,10 @@ export const unmergeItems = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, no
 /** These items, with all that are merged with one of them. */
 export async function withMerged({ tx }: Writing, items: readonly Item[]): Promise<Item[]> {
   const mains = { in: items.map(({ id, mergedIntoId }) => mergedIntoId ?? id) }
-  const rows = await tx.suggestion.findMany({ where: { OR: [{ id: mains }, { mergedIntoId: mains }] }, select: { id: true } })
+  const rows = await tx.suggestion.findMany({
+    where: { OR: [{ id: mains }, { mergedIntoId: mains }] },
+    select: { id: true },
+  })
   return lockItems(
     tx,
     rows.map(({ id }) => id),

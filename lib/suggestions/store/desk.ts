@@ -68,7 +68,11 @@ export async function leaveMerges(tx: Tx, items: readonly Item[]): Promise<void>
   const ids = items.map(({ id }) => id)
   await tx.suggestion.updateMany({ where: { id: { in: ids } }, data: { mergedIntoId: null } })
   for (const mergedIntoId of ids) {
-    const heir = await tx.suggestion.findFirst({ where: { mergedIntoId }, orderBy: { serial: "asc" }, select: { id: true } })
+    const heir = await tx.suggestion.findFirst({
+      where: { mergedIntoId },
+      orderBy: { serial: "asc" },
+      select: { id: true },
+    })
     if (!heir) continue
     await tx.suggestion.update({ where: heir, data: { mergedIntoId: null } })
     await tx.suggestion.updateMany({ where: { mergedIntoId }, data: { mergedIntoId: heir.id } })

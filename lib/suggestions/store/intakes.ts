@@ -5,7 +5,7 @@ import { keeperChoices } from "@/lib/directory/queries/body-pages"
 import { mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import { instantOfField } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { KEEPER_ROLES } from "@/lib/people/schema"
@@ -52,7 +52,8 @@ export const saveIntake = (actor: Actor, ask: z.output<typeof intakeAsk>, now: D
     const { zone } = await officeSettingsOf(tx)
     const motionDeadline = kind === "session" ? instantOfField(ask.motionDeadline, zone) : null
     const closesAt = instantOfField(ask.closesAt, zone)
-    const isUnread = (ask.closesAt !== "" && !closesAt) || (kind === "session" && ask.motionDeadline !== "" && !motionDeadline)
+    const isUnread =
+      (ask.closesAt !== "" && !closesAt) || (kind === "session" && ask.motionDeadline !== "" && !motionDeadline)
     if (isUnread || (motionDeadline && closesAt && closesAt < motionDeadline))
       return refuse({ code: "intake_times_wrong", input: "closesAt" })
     const data = { ...source, kind, title, year, motionDeadline, closesAt, signersNeeded }
@@ -75,7 +76,10 @@ export const deleteIntake = (actor: Actor, { intakeId: id }: z.output<typeof one
     if (!intake) return refuse({ code: "no_such_intake" })
     if ((await tx.suggestion.count({ where: { intakeId: id } })) > 0) return refuse({ code: "intake_has_items" })
     await tx.suggestionIntake.delete({ where: { id } })
-    await writeAudit(tx, actor, { action: "suggestion.intake_delete", subject: { kind: "intake", id, title: intake.title } })
+    await writeAudit(tx, actor, {
+      action: "suggestion.intake_delete",
+      subject: { kind: "intake", id, title: intake.title },
+    })
     return accept(null)
   })
 

@@ -28,7 +28,9 @@ async function writeInvited(
   invited: readonly string[],
   deputies: readonly ListedDeputy[],
 ): Promise<Outcome<ListedDeputy[]>> {
-  const stays = coSignersOf(item).filter(({ personId, answer }) => answer !== "declined" && invited.includes(personId ?? ""))
+  const stays = coSignersOf(item).filter(
+    ({ personId, answer }) => answer !== "declined" && invited.includes(personId ?? ""),
+  )
   const coming: ListedDeputy[] = []
   for (const personId of invited.filter((id) => !stays.some((signer) => signer.personId === id))) {
     const deputy = deputies.find((listed) => listed.personId === personId)
@@ -71,8 +73,13 @@ function draftFault(item: Item, author: LinkedAuthor, ask: OwnDraftAsk): Refusal
 async function rewriteDraft(writing: Writing, item: Item, ask: OwnDraftAsk): Promise<void> {
   if (changesText(item, textOf(ask))) await writeText(writing, item, textOf(ask))
   if (!voidsSignatures(item, ask)) return
-  await writing.tx.suggestionSigner.updateMany({ where: { suggestionId: item.id, answer: "signed" }, data: { answer: "invited" } })
-  const lapsed = coSignersOf(item).filter(({ answer, personId }) => answer === "signed" && ask.invited?.includes(personId ?? ""))
+  await writing.tx.suggestionSigner.updateMany({
+    where: { suggestionId: item.id, answer: "signed" },
+    data: { answer: "invited" },
+  })
+  const lapsed = coSignersOf(item).filter(
+    ({ answer, personId }) => answer === "signed" && ask.invited?.includes(personId ?? ""),
+  )
   await tellSigners(writing, { ...item, text: textOf(ask) }, lapsed, ({ t }) => t("mail.signAgain"))
 }
 
@@ -89,7 +96,8 @@ export const saveOwnDraft = (author: LinkedAuthor, ask: OwnDraftAsk, now: Date) 
     const text = textOf(ask)
     await takeAuthorsTurn(tx, author)
     const [item] = await lockItems(tx, [id])
-    const fault = (item && draftFault(item, author, ask)) ?? lengthFault(text, (await suggestionSettingsOf(tx)).longestText)
+    const fault =
+      (item && draftFault(item, author, ask)) ?? lengthFault(text, (await suggestionSettingsOf(tx)).longestText)
     if (fault) return refuse(fault)
     // The form was sent twice, and the first has handed it in.
     if (item && !isWithAuthor(item)) return accept(textMark(text))

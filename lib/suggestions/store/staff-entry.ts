@@ -24,7 +24,8 @@ export async function readItemFile(actor: Actor, file: SpreadsheetFile): Promise
   const lines = await readDocumentLines(file)
   if (!lines.ok) return lines
   const length = lines.value.reduce((sum, line) => sum + line.length, 0)
-  if (length > 2 * ITEM_LIMITS.text) return refuse({ code: "suggestion_file_too_long", length, most: 2 * ITEM_LIMITS.text })
+  if (length > 2 * ITEM_LIMITS.text)
+    return refuse({ code: "suggestion_file_too_long", length, most: 2 * ITEM_LIMITS.text })
   return accept(itemOfLines(lines.value))
 }
 
@@ -68,7 +69,12 @@ async function writePaperSigners({ tx }: Writing, item: Item, [lead, ...others]:
   await tx.suggestionSigner.createMany({
     data: others
       .filter((signer) => !stays.some((other) => isSamePerson(other, signer)))
-      .map((signer, index) => ({ ...signerData(signer), ...onPaper, suggestionId: item.id, position: last + 1 + index })),
+      .map((signer, index) => ({
+        ...signerData(signer),
+        ...onPaper,
+        suggestionId: item.id,
+        position: last + 1 + index,
+      })),
   })
   const first = leadOf(item)
   if (lead && !(first?.answer === "signed" && isSamePerson(first, lead)))
@@ -104,7 +110,10 @@ async function correctText(writing: Writing, item: Item, ask: DeskItemAsk): Prom
   })
   const byLink = signedBy(item).filter(({ onPaper }) => !onPaper)
   const lapsed = ask.wordingOnly ? [] : byLink.filter(({ position }) => position > 0)
-  await tx.suggestionSigner.updateMany({ where: { id: { in: lapsed.map(({ id }) => id) } }, data: { answer: "invited" } })
+  await tx.suggestionSigner.updateMany({
+    where: { id: { in: lapsed.map(({ id }) => id) } },
+    data: { answer: "invited" },
+  })
   await tellSigners(writing, { ...item, text }, lapsed, ({ t }) => t("mail.signAgain"))
   const others = byLink.filter((signer) => !lapsed.includes(signer))
   await tellSigners(writing, { ...item, text }, others, ({ t }) => t("mail.corrected"))
@@ -135,8 +144,10 @@ export const saveAtDesk = (actor: Actor, ask: DeskItemAsk, now: Date) =>
     const isDraft = isOpen && ask.asDraft
     const kind = isOpen || (before.enteredBy !== "" && before.number === "") ? ask.kind : before.kind
     const isWhole = !isDraft && (row.kind !== "ledger" || text.title === "")
-    const longest = before && !changesText(before, text) ? ITEM_LIMITS.text : (await suggestionSettingsOf(tx)).longestText
-    const fault = (before && correctionFault(before, ask)) ?? lengthFault(text, longest) ?? (isWhole ? partFault(kind, text) : null)
+    const longest =
+      before && !changesText(before, text) ? ITEM_LIMITS.text : (await suggestionSettingsOf(tx)).longestText
+    const fault =
+      (before && correctionFault(before, ask)) ?? lengthFault(text, longest) ?? (isWhole ? partFault(kind, text) : null)
     if (fault) return refuse(fault)
     if (kind === "motion" && row.kind === "between") return refuse({ code: "motion_needs_session", input: "kind" })
     const at = await receivedAt(writing, before, ask.receivedAt)
@@ -146,7 +157,8 @@ export const saveAtDesk = (actor: Actor, ask: DeskItemAsk, now: Date) =>
     const [lead] = signers.value
     if (!lead) throw new Error("A list of signers has no first one.")
     const ownLead = before?.enteredBy === "" ? leadOf(before) : undefined
-    if (ownLead && !isSamePerson(ownLead, lead)) return refuse({ code: "lead_is_fixed", input: "lead", name: ownLead.name })
+    if (ownLead && !isSamePerson(ownLead, lead))
+      return refuse({ code: "lead_is_fixed", input: "lead", name: ownLead.name })
 
     if (!before) await insertDraft(writing, { id, intakeId: row.id, kind, enteredBy: actor.name }, text, lead)
     else if (changesText(before, text)) await correctText(writing, before, ask)
@@ -159,7 +171,11 @@ export const saveAtDesk = (actor: Actor, ask: DeskItemAsk, now: Date) =>
     const twin = isOpen && !isDraft && (await twinFault(tx, { text, id, intake: item.intake }, lead.personId))
     if (twin) return refuse(twin)
     const after = { names: signers.value.map(({ name }) => name), version: item.version }
-    await writeAudit(tx, actor, { action: isOpen ? "suggestion.enter" : "suggestion.correct", subject: itemSubject(item), after })
+    await writeAudit(tx, actor, {
+      action: isOpen ? "suggestion.enter" : "suggestion.correct",
+      subject: itemSubject(item),
+      after,
+    })
     return accept({ itemId: id, isDraft })
   })
 

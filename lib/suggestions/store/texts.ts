@@ -43,13 +43,21 @@ export async function writeText({ tx, actor, now }: Writing, item: Item, text: I
   const version = isKept ? item.version + 1 : item.version
   const key = { suggestionId: item.id, version }
   const values = { ...text, byName: actor.name, at: now }
-  await tx.suggestionText.upsert({ where: { suggestionId_version: key }, create: { ...key, ...values }, update: values })
+  await tx.suggestionText.upsert({
+    where: { suggestionId_version: key },
+    create: { ...key, ...values },
+    update: values,
+  })
   await tx.suggestion.updateMany({ where: { id: item.id }, data: { ...searchTerms(text), title: text.title, version } })
   return version
 }
 
 /** Refuses an item whose first signer, `personId`, has handed in the same text already in its year; null otherwise. */
-export async function twinFault(tx: Tx, item: Pick<Item, "id" | "intake" | "text">, personId: string | null): Promise<Refusal | null> {
+export async function twinFault(
+  tx: Tx,
+  item: Pick<Item, "id" | "intake" | "text">,
+  personId: string | null,
+): Promise<Refusal | null> {
   if (!personId) return null
   const others = await readItems(tx, {
     ...HANDED_IN,

@@ -46,7 +46,6 @@ CREATE TABLE "Suggestion" (
     "handedOverOn" TEXT NOT NULL DEFAULT '',
     "terms" INTEGER[] DEFAULT ARRAY[]::INTEGER[],
     "titleTerms" INTEGER[] DEFAULT ARRAY[]::INTEGER[],
-    "revision" INTEGER NOT NULL DEFAULT 0,
 
     CONSTRAINT "Suggestion_pkey" PRIMARY KEY ("id")
 );

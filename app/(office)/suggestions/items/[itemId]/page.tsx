@@ -1,0 +1,149 @@
+import { notFound } from "next/navigation"
+import { getLocale, getTranslations } from "next-intl/server"
+import { ActionButton } from "@/components/ui/action-form"
+import { Badge } from "@/components/ui/badge"
+import { LinkButton } from "@/components/ui/button"
+import { FactList } from "@/components/ui/fact-list"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { stampOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { type DeskItem, deskItem } from "@/lib/suggestions/queries/pages"
+import { similarAtDesk, similarLineOf, unitProposals } from "@/lib/suggestions/queries/similar"
+import { deskLineOf } from "@/lib/suggestions/rules/desk-steps"
+import { fallsShort } from "@/lib/suggestions/rules/signers"
+import { shownParts } from "@/lib/suggestions/rules/text"
+import { countWords, numberWords, partWords, STATE_TONES, signerWords, titleWords, unitWords, type Words } from "@/lib/suggestions/rules/words"
+import type { ItemKind, ItemText } from "@/lib/suggestions/schema/item"
+import { NameLink } from "../../../directory/_components/frame"
+import { DeskSteps } from "../../_components/desk-steps"
+import { SimilarLines } from "../../_components/similar-lines"
+import { planUnitsAction } from "../../actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("suggestions"))("title") }
+}
+
+const TextParts = ({ kind, text, words }: { kind: ItemKind; text: ItemText; words: Words }) =>
+  shownParts(kind, text)
+    .filter((part) => text[part] !== "")
+    .map((part) => (
+      <div key={part} className="mb-3">
+        <h3 className="m-0 font-semibold text-base">{partWords(kind, part, words)}</h3>
+        <p className="m-0 whitespace-pre-wrap break-words">{text[part]}</p>
+      </div>
+    ))
+
+function Facts({ found: { item, mergedWith, choices }, words }: { found: DeskItem; words: Words }) {
+  const { t } = words
+  const main = mergedWith.find(({ id }) => id === item.mergedIntoId)
+  const isHanded = item.state === "handedOver"
+  const merged = mergedWith.map((other) => (
+    <div key={other.id}>
+      <NameLink href={`/suggestions/items/${other.id}`}>{`${other.number} ${other.text.title}`}</NameLink>
+    </div>
+  ))
+  const rows = [
+    [t("columns.subject"), item.subject || t("noSubject")],
+    [t("fields.delegation"), item.delegation],
+    [t("fields.contact"), item.contact],
+    [t("fields.handedInAt"), item.handedInAt && stampOf(item.handedInAt, choices.zone)],
+    [t("fields.enteredBy"), item.enteredBy],
+    [t("fields.reason"), item.reason],
+    [t("columns.proposal"), item.proposal && t(`proposals.${item.proposal}`)],
+    [t("fields.mergedWith"), merged.length > 0 && merged],
+    [t(isHanded ? "columns.units" : "planned"), unitWords(isHanded ? item : (main ?? item), words)],
+    [t("fields.handedOverOn"), item.handedOverOn],
+  ] as const
+  return <FactList rows={rows.filter(([, value]) => value)} />
+}
+
+export default async function SuggestionPage({ params }: { params: Promise<{ itemId: string }> }) {
+  const actor = await requireActor()
+  const { itemId } = await params
+  const found = await deskItem(actor, itemId, clock.now())
+  if (!found) notFound()
+  const { item, count, earlier, mergedWith, choices } = found
+  const t = await getTranslations("suggestions")
+  const words = { t, locale: await getLocale() }
+  const similar = await similarAtDesk(actor, { ...item.text, itemId })
+  const proposals = await unitProposals(actor, { itemIds: [itemId] })
+  const [proposal] = proposals.ok ? proposals.value : []
+  const isShort = count !== undefined && fallsShort(count)
+  const listAddress = `/suggestions?intake=${item.intake.id}`
+  const lead = (
+    <span className="flex flex-wrap items-center gap-2">
+      {`${item.intake.title} · ${numberWords(item, words)}`}
+      <Badge tone={STATE_TONES[item.state]}>{t(`states.${item.state}`)}</Badge>
+      {item.wasMotion ? <Badge>{t("wasMotion")}</Badge> : null}
+      {item.isOpen ? <Badge>{t("isOpen")}</Badge> : null}
+    </span>
+  )
+  const actions = (
+    <>
+      <LinkButton href={listAddress}>{t("desk.toList")}</LinkButton>
+      {item.state === "withdrawn" ? null : <LinkButton href={`/suggestions/items/${itemId}/edit`}>{t("desk.correct")}</LinkButton>}
+      <FileLink href={`/suggestions/paper?paper=sheets&item=${itemId}`}>{t("paper.print")}</FileLink>
+    </>
+  )
+  const signers = item.signers.map((signer) => ({
+    key: signer.id,
+    cells: [signer.name, signer.delegation, signerWords(signer, words)],
+  }))
+  return (
+    <>
+      <PageHead title={titleWords(item, words)} lead={lead} actions={actions} />
+      <div className="mb-4 flex flex-col gap-3">
+        <div className="flex flex-wrap gap-2">
+          <DeskSteps lines={[deskLineOf(item, { isShort, isMerged: mergedWith.length > 0 })]} choices={choices} listAddress={listAddress} />
+        </div>
+        {count ? (
+          <Callout tone={isShort ? "amber" : "pine"} title={countWords(count, words)}>
+            {isShort && item.state !== "draft" ? t("desk.shortBody") : null}
+          </Callout>
+        ) : null}
+        {proposal?.because ? (
+          <Callout
+            action={<ActionButton size="sm" label={t("desk.adopt")} action={planUnitsAction} input={{ itemIds: [itemId], unit: proposal.unit }} done={t("saved")} />}
+          >
+            {t("desk.proposed", { unit: proposal.unit, year: String(proposal.because.year), title: proposal.because.title })}
+          </Callout>
+        ) : null}
+      </div>
+      <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
+        <div className="flex min-w-0 flex-col gap-4">
+          <Panel padded title={t("text.version", { version: item.version })}>
+            <TextParts kind={item.kind} text={item.text} words={words} />
+            {earlier.map((text) => (
+              <details key={text.version} className="border-line border-t py-2">
+                <summary className="text-blue text-sm">
+                  {t("text.earlier", { version: text.version, time: stampOf(text.at, choices.zone), name: text.byName })}
+                </summary>
+                <p className="my-2 font-semibold">{text.title}</p>
+                <TextParts kind={item.kind} text={text} words={words} />
+              </details>
+            ))}
+          </Panel>
+          <Panel title={t("text.signers")}>
+            <PlainTable
+              label={t("text.signers")}
+              columns={(["name", "delegation", "signature"] as const).map((column) => t(`columns.${column}`))}
+              rows={signers}
+            />
+          </Panel>
+        </div>
+        <div className="flex min-w-0 flex-col gap-4">
+          <Panel padded>
+            <Facts found={found} words={words} />
+          </Panel>
+          <Panel padded title={t("similar.title")}>
+            <SimilarLines lines={similar.map((other) => similarLineOf(other, words))} />
+          </Panel>
+        </div>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,146 @@
+import { getLocale, getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { SelectField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { Tabs } from "@/components/ui/tabs"
+import { clauses } from "@/lib/kernel/listed"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { mayRunDesk } from "@/lib/suggestions/policy"
+import { type DeskList, deskPage, intakeSources } from "@/lib/suggestions/queries/pages"
+import { deskLineOf } from "@/lib/suggestions/rules/desk-steps"
+import { fallsShort } from "@/lib/suggestions/rules/signers"
+import { authorWords, countWords, numberWords, titleWords, unitWords, type Words } from "@/lib/suggestions/rules/words"
+import { deskView } from "@/lib/suggestions/schema/asks"
+import { ITEM_STATES, type Item } from "@/lib/suggestions/schema/item"
+import { addressWith, ListFoot, ListSearch, NameLink, type SearchParams } from "../directory/_components/frame"
+import { type DeskRow, DeskTable } from "./_components/desk-table"
+import { IntakeDialog } from "./_components/intake-dialog"
+import { NotAtDesk } from "./_components/not-at-desk"
+import { deleteIntakeAction } from "./actions"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("suggestions"))("title") }
+}
+
+function rowOf(item: Item, { rows, counts, numbers }: DeskList, words: Words): DeskRow {
+  const { t, locale } = words
+  const count = counts.get(item.id)
+  const mainNumber = numbers.get(item.mergedIntoId ?? "")
+  const isMerged = item.mergedIntoId !== null || rows.some(({ mergedIntoId }) => mergedIntoId === item.id)
+  const isShort = count !== undefined && fallsShort(count) && (item.state === "handedIn" || item.state === "accepted")
+  const units = unitWords(item, words)
+  const remarks = [
+    count && countWords(count, words),
+    item.proposal && t(`proposals.${item.proposal}`),
+    item.wasMotion ? t("wasMotion") : "",
+    mainNumber && t("mergedInto", { number: mainNumber }),
+    item.state === "sentBack" || item.state === "withdrawn" ? item.reason : "",
+    item.isOpen ? t("isOpen") : "",
+  ]
+  return {
+    line: deskLineOf(item, { isMerged, isShort }),
+    number: numberWords(item, words),
+    title: titleWords(item, words),
+    author: authorWords(item, words),
+    units: units && item.state !== "handedOver" ? t("unitsOfPart", { part: t("planned"), names: units }) : units,
+    remark: clauses(remarks, locale),
+  }
+}
+
+function ShortMotions({ list: { motions, counts }, words }: { list: DeskList; words: Words }) {
+  return motions.map(({ id, text }) => {
+    const count = counts.get(id)
+    return count && fallsShort(count) ? (
+      <div key={id} className="mb-3">
+        <Callout tone="amber" title={<NameLink href={`/suggestions/items/${id}`}>{words.t("waiting.short", { title: text.title })}</NameLink>}>
+          {countWords(count, words)}
+        </Callout>
+      </div>
+    ) : null
+  })
+}
+
+export default async function SuggestionsPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  const view = deskView.parse(await searchParams)
+  const desk = await deskPage(actor, view, clock.now())
+  if (!desk) return <NotAtDesk />
+  const t = await getTranslations("suggestions")
+  const locale = await getLocale()
+  const words = { t, locale }
+  const { intakes, choices, list } = desk
+  const dialog = { sources: await intakeSources(actor), zone: choices.zone, thisYear: Number(choices.today.slice(0, 4)) }
+  const mayRun = mayRunDesk(actor)
+  if (!list)
+    return (
+      <>
+        <PageHead title={t("title")} />
+        <Panel>
+          <EmptyState title={t("desk.noIntake")} action={mayRun ? <IntakeDialog {...dialog} isFirst /> : null}>
+            {t("desk.noIntakeBody")}
+          </EmptyState>
+        </Panel>
+      </>
+    )
+  const { intake, byState } = list
+  const time = (at: Date) => ({ time: dayAndTime(at, choices.zone, locale) })
+  const total = [...byState.values()].reduce((sum, count) => sum + count, 0)
+  const hasAccepted = byState.has("accepted") || byState.has("handedOver")
+  const paper = `/suggestions/paper?intake=${intake.id}&paper=`
+  const address = (state: string): string => addressWith("/suggestions", { intake: intake.id, state, q: view.q })
+  const tabs = (["", ...ITEM_STATES] as const)
+    .filter((state) => state === "" || state === view.state || byState.has(state))
+    .map((state) => ({
+      href: address(state),
+      label: `${state ? t(`states.${state}`) : t("desk.all")} ${state ? (byState.get(state) ?? 0) : total}`,
+      here: state === view.state,
+    }))
+  const lead = [
+    intake.title,
+    intake.motionDeadline ? t("own.deadline", time(intake.motionDeadline)) : intake.kind === "session" && t("desk.noDeadline"),
+    intake.closesAt && t("own.closesAt", time(intake.closesAt)),
+  ]
+  const actions = (
+    <>
+      {intake.kind === "session" ? <FileLink href={`${paper}report`}>{t("paper.report")}</FileLink> : null}
+      {hasAccepted ? (
+        <>
+          <FileLink href={`${paper}catalogue`}>{t("paper.catalogue")}</FileLink>
+          <FileLink href={`${paper}catalogue&format=xlsx`}>{t("paper.export")}</FileLink>
+          <FileLink href={`${paper}sheets`}>{t("paper.sheets")}</FileLink>
+        </>
+      ) : null}
+      <LinkButton tone="primary" href={`/suggestions/new?intake=${intake.id}`}>
+        {t("desk.enter")}
+      </LinkButton>
+    </>
+  )
+  return (
+    <>
+      <PageHead title={t("title")} lead={lead.filter(Boolean).join(" · ")} actions={actions} />
+      <ShortMotions list={list} words={words} />
+      <div className="flex flex-wrap items-end justify-between gap-x-4">
+        <div className="min-w-0 flex-1 basis-80">
+          <ListSearch label={t("desk.search")} q={view.q} kept={{ intake: intake.id }} />
+        </div>
+        <div className="mb-3 flex flex-wrap items-end gap-2">
+          {intakes.length > 1 ? <IntakeChoice intakes={intakes} chosen={intake.id} /> : null}
+          <IntakeDialog key={intake.id} {...dialog} intake={intake} />
+          {mayRun ? <IntakeDialog {...dialog} /> : null}
+          {mayRun && total === 0 ? (
+            <FormDialog size="sm" label={t("intake.delete")} lead={t("intake.deleteLead")} submit={t("intake.delete")} action={deleteIntakeAction} fixed={{ intakeId: intake.id }} />
+          ) : null}
+        </div>
+      </div>
+      <Tabs label={t("columns.state")} tabs={tabs} />
+      <DeskTable key={`${intake.id} ${view.state}`} rows={list.rows.map((item) => rowOf(item, list, words))} choices={choices} />
+      <ListFoot list={list} address={address(view.state)} />
+    </>
+  )
+}

@@ -1,0 +1,13 @@
+import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
+import { runAside } from "@/lib/platform/aside"
+import { route } from "@/lib/platform/route"
+import { suggestionPaperAsk } from "@/lib/suggestions/schema/asks"
+import { printSuggestionPaper } from "@/lib/suggestions/store/papers"
+
+const print = runAside("lib/suggestions/store/papers", { printSuggestionPaper })
+
+/** The committee's report, the catalogue, or the sheets of items. */
+export const GET = route({ writes: true }, async (request: Request) => {
+  const ask = suggestionPaperAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
+  return answerWith(request, ask.success ? (actor, when) => print(actor, ask.data, when) : null)
+})

@@ -1,0 +1,113 @@
+import type { Refusal } from "@/lib/kernel/outcome"
+import { accept } from "@/lib/kernel/outcome"
+import { timeOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { clock } from "@/lib/platform/clock"
+import { delegateForm } from "@/lib/platform/delegate-form"
+import { readInput } from "@/lib/platform/input"
+import { jsonAnswer } from "@/lib/platform/json-answer"
+import { LARGEST_FORM } from "@/lib/platform/request-body"
+import { itemForAuthor, openIntakesOf } from "@/lib/suggestions/queries/own"
+import { ownSteps } from "@/lib/suggestions/rules/own-steps"
+import { coSignersOf } from "@/lib/suggestions/rules/signers"
+import { itemIdInput, type LinkedAuthor, likeTextAsk, ownDraftAsk, ownStepAsk } from "@/lib/suggestions/schema/asks"
+import { ITEM_KINDS, type Item, type ItemKind } from "@/lib/suggestions/schema/item"
+import { saveOwnDraft } from "@/lib/suggestions/store/own-draft"
+import { takeOwnStep } from "@/lib/suggestions/store/own-steps"
+import { itemPage, noItemPage } from "./item-page"
+import { pageWords, refusalText } from "./parts"
+import type { SuggestionsReader } from "./reader"
+import { similarList } from "./similar-list"
+import { type Typed, writePage } from "./write-page"
+
+export const ITEM_DOOR = { writes: true, bytes: LARGEST_FORM } as const
+
+/** An author with the time at which their request arrived, however long it then waits for the database. */
+type Arrival = LinkedAuthor & { readonly arrived: Date }
+
+const saveDraft = delegateForm("delegate.save_draft", ownDraftAsk, (author: Arrival, ask) =>
+  saveOwnDraft(author, ask, author.arrived),
+)
+const takeStep = delegateForm("delegate.suggestion_step", ownStepAsk, async (author: Arrival, ask) => {
+  const outcome = await takeOwnStep(author, ask, author.arrived)
+  return outcome.ok ? accept(ask.step) : outcome
+})
+
+const kindNamed = (name: string | null): ItemKind | undefined => ITEM_KINDS.find((kind) => kind === name)
+const leadTo = (location: string): Response => new Response(null, { status: 303, headers: { location } })
+
+/** The draft that this deputy is writing under this id. */
+async function ownDraft({ author }: SuggestionsReader, itemId: string): Promise<Item | undefined> {
+  const now = clock.now()
+  const item = (await itemForAuthor(author, itemId, now))?.item
+  return item && ownSteps(item, author.personId, now).includes("handIn") ? item : undefined
+}
+
+/** The page of an item; with `write`, the form of a draft. An id that nothing has yet begins a new one. */
+export async function openItemAddress(reader: SuggestionsReader, itemId: string, search: URLSearchParams) {
+  const kind = kindNamed(search.get("write"))
+  const draft = kind && (await ownDraft(reader, itemId))
+  if (draft) {
+    const asked = coSignersOf(draft).filter(({ answer }) => answer !== "declined")
+    const invited = asked.map(({ personId }) => personId).filter((id) => id !== null)
+    const typed = { ...draft.text, itemId, intakeId: draft.intake.id, kind: draft.kind, contact: draft.contact, invited }
+    return writePage(reader, typed, draft)
+  }
+  const now = clock.now()
+  if (!kind || (await itemForAuthor(reader.author, itemId, now))) return itemPage(reader, itemId, { done: search.get("said") })
+  if (!itemIdInput.safeParse(itemId).success) return noItemPage(reader)
+  if ((await openIntakesOf(reader.author, now)).length === 0) return leadTo(`${reader.home}/suggestions`)
+  return writePage(reader, { ...typedIn(new URLSearchParams(), itemId), kind, intakeId: search.get("intake") ?? "" })
+}
+
+function typedIn(form: URLSearchParams, itemId: string): Typed {
+  const text = (name: string): string => form.get(name) ?? ""
+  return {
+    itemId,
+    intakeId: text("intakeId"),
+    kind: kindNamed(form.get("then")) ?? kindNamed(form.get("kind")) ?? "suggestion",
+    title: text("title"),
+    cause: text("cause"),
+    grounds: text("grounds"),
+    plan: text("plan"),
+    contact: text("contact"),
+    invited: form.getAll("invited"),
+  }
+}
+
+/** What the page's script asks while the deputy types: the draft is kept, nobody is invited, and similar items are found. */
+async function keepTyping(reader: SuggestionsReader, author: Arrival, typed: Typed, seen: string): Promise<Response> {
+  const words = await pageWords()
+  const saved = await saveDraft(author, { ...typed, seen, invited: undefined })
+  const asked = readInput(likeTextAsk, typed)
+  const isTooOften = !saved.ok && saved.refusal.code === "too_many_forms"
+  // The framework refuses a static import of it, for fear that it reaches a browser.
+  const { renderToStaticMarkup } = await import("react-dom/server")
+  const similar = asked.ok && !isTooOften ? renderToStaticMarkup(await similarList(reader, asked.value, words)) : null
+  if (!saved.ok) return jsonAnswer({ similar, refused: refusalText(saved.refusal, words.locale) })
+  const time = timeOf(author.arrived, (await officeSettingsOf()).zone)
+  return jsonAnswer({ similar, seen: saved.value, kept: words.t("own.kept", { time }) })
+}
+
+/** Takes the form of a draft, or that of a step. A draft is saved before it is handed in, so a refusal costs nothing that was typed. */
+export async function takeItemForm(reader: SuggestionsReader, itemId: string, form: URLSearchParams, arrived: Date) {
+  const author = { ...reader.author, arrived }
+  const list = `${reader.home}/suggestions`
+  const address = `${list}/${encodeURIComponent(itemId)}`
+  if (form.has("step")) {
+    const made = await takeStep(author, { ...Object.fromEntries(form), itemId })
+    if (!made.ok) return itemPage(reader, itemId, { refusal: made.refusal })
+    return leadTo(`${made.value === "delete" || made.value === "decline" ? list : address}?said=${made.value}`)
+  }
+  const typed = typedIn(form, itemId)
+  const seen = form.get("seen") ?? ""
+  const then = form.get("then")
+  if (then === "type") return keepTyping(reader, author, typed, seen)
+  const again = async (refusal?: Refusal) => writePage(reader, typed, await ownDraft(reader, itemId), refusal)
+  const saved = await saveDraft(author, { ...typed, seen })
+  if (!saved.ok) return again(kindNamed(then) && saved.refusal.code === "suggestion_empty" ? undefined : saved.refusal)
+  if (kindNamed(then)) return leadTo(`${address}?write=${typed.kind}`)
+  if (then !== "handIn") return leadTo(`${address}?said=saved`)
+  const made = await takeStep(author, { itemId, step: "handIn" })
+  return made.ok ? leadTo(`${address}?said=handIn`) : again(made.refusal)
+}

@@ -1,0 +1,95 @@
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
+import { newId } from "@/lib/platform/new-id"
+import { ownOverview } from "@/lib/suggestions/queries/own"
+import { ownSteps } from "@/lib/suggestions/rules/own-steps"
+import { fallsShort, takesMotions } from "@/lib/suggestions/rules/signers"
+import { countWords, type Words } from "@/lib/suggestions/rules/words"
+import { deskView } from "@/lib/suggestions/schema/asks"
+import type { Intake } from "@/lib/suggestions/schema/intake"
+import type { Item, ItemKind } from "@/lib/suggestions/schema/item"
+import { htmlPage } from "../document"
+import { CARD, Done, FIELD, Frame, ItemCard, MAIN_BUTTON, PLAIN_BUTTON, pageWords, Section } from "./parts"
+import type { SuggestionsReader } from "./reader"
+
+type IntakeProps = { intake: Intake; home: string; zone: string; now: Date; words: Words }
+
+function OpenIntake({ intake, home, zone, now, words: { t, locale } }: IntakeProps) {
+  const { id, title, motionDeadline, closesAt } = intake
+  const withMotions = takesMotions(intake, now)
+  const time = (at: Date) => ({ time: dayAndTime(at, zone, locale) })
+  const address = (kind: ItemKind): string => `${home}/suggestions/${newId()}?write=${kind}&intake=${id}`
+  return (
+    <section className={CARD}>
+      <h2 className="m-0 font-semibold text-[1em]">{title}</h2>
+      {motionDeadline ? (
+        <p className="m-0 text-ink-2">{t(withMotions ? "own.deadline" : "own.deadlinePassed", time(motionDeadline))}</p>
+      ) : null}
+      {closesAt ? <p className="m-0 text-ink-2">{t("own.closesAt", time(closesAt))}</p> : null}
+      <div className="mt-2 flex gap-2">
+        <a href={address("suggestion")} className={MAIN_BUTTON}>
+          {t("own.write.suggestion")}
+        </a>
+        {withMotions ? (
+          <a href={address("motion")} className={PLAIN_BUTTON}>
+            {t("own.write.motion")}
+          </a>
+        ) : null}
+      </div>
+    </section>
+  )
+}
+
+/** Where a deputy begins: what can be written, what waits for their signature, their own items, and those open to all. */
+export async function listPage({ author, home }: SuggestionsReader, search: URLSearchParams): Promise<Response> {
+  const now = clock.now()
+  const words = await pageWords()
+  const { t } = words
+  const { q, page } = deskView.parse(Object.fromEntries(search))
+  const { own, open, hasMore, counts, intakes, zone } = await ownOverview(author, { q, page }, now)
+  const toSign = own.filter((item) => ownSteps(item, author.personId, now).includes("sign"))
+  const others = own.filter((item) => !toSign.includes(item))
+  const card = (item: Item) => {
+    const count = counts.get(item.id)
+    return (
+      <ItemCard key={item.id} item={item} home={home} words={words}>
+        {count ? <span className={fallsShort(count) ? "block text-amber" : "block"}>{countWords(count, words)}</span> : null}
+        {item.state === "sentBack" ? <span className="block text-amber">{item.reason}</span> : null}
+      </ItemCard>
+    )
+  }
+  const address = `${home}/suggestions`
+  return htmlPage(
+    { title: t("title") },
+    <Frame title={t("title")} back={home} words={words}>
+      <Done done={search.get("said")} words={words} />
+      {toSign.length > 0 ? <Section title={t("own.toSign")}>{toSign.map(card)}</Section> : null}
+      {intakes.map((intake) => (
+        <OpenIntake key={intake.id} intake={intake} home={home} zone={zone} now={now} words={words} />
+      ))}
+      {intakes.length === 0 ? <p className="m-0">{t("own.noIntake")}</p> : null}
+      <Section title={t("own.own")}>
+        {others.length > 0 ? others.map(card) : <p className="m-0 text-ink-2">{t("own.none")}</p>}
+      </Section>
+      {open.length > 0 || q !== "" ? (
+        <Section title={t("own.opened")}>
+          <form id="open" action={`${address}#open`} className="flex gap-2">
+            <input type="search" name="q" defaultValue={q} maxLength={60} aria-label={t("own.search")} className={FIELD} />
+            <button type="submit" className={`${PLAIN_BUTTON} whitespace-nowrap`}>
+              {t("own.find")}
+            </button>
+          </form>
+          {open.map((item) => (
+            <ItemCard key={item.id} item={item} home={home} words={words} />
+          ))}
+          {open.length === 0 ? <p className="m-0 text-ink-2">{t("own.noneOpened")}</p> : null}
+          {hasMore ? (
+            <a href={`${address}?${new URLSearchParams({ q, page: String(page + 1) })}#open`} className={PLAIN_BUTTON}>
+              {t("own.more")}
+            </a>
+          ) : null}
+        </Section>
+      ) : null}
+    </Frame>,
+  )
+}

@@ -1,0 +1,21 @@
+import { crashPage, gonePage } from "@/app/p/[link]/document"
+import { clock } from "@/lib/platform/clock"
+import { route } from "@/lib/platform/route"
+import { ITEM_DOOR, openItemAddress, takeItemForm } from "@/app/p/[link]/suggestions/forms"
+import { readerOfStandingLink } from "@/app/p/[link]/suggestions/reader"
+
+type Context = { params: Promise<{ token: string; itemId: string }> }
+
+/** One item to read, to sign or to write. */
+export const GET = route({}, async (request: Request, { params }: Context) => {
+  const { token, itemId } = await params
+  const reader = await readerOfStandingLink(token)
+  return reader ? openItemAddress(reader, itemId, new URL(request.url).searchParams).catch(crashPage) : gonePage()
+})
+
+export const POST = route(ITEM_DOOR, async (request: Request, { params }: Context) => {
+  const arrived = clock.now()
+  const { token, itemId } = await params
+  const reader = await readerOfStandingLink(token)
+  return reader ? takeItemForm(reader, itemId, new URLSearchParams(await request.text()), arrived) : gonePage()
+})
