@@ -30,6 +30,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/cars/**": "cars",
   "/deputy-record/**": "deputy-record",
   "/visits/**": "visits",
+  "/suggestions/**": "suggestions",
   "/duty/**": "duty",
   "/admin/audit/**": "undo",
   "/admin/webhooks/**": "webhooks",

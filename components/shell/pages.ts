@@ -118,6 +118,8 @@ export const OFFICE_PAGES = {
   deputyRecord: { entry: "suggestions", path: "/deputy-record", office: true },
   yearPlan: { entry: "year", path: "/year", office: true },
   archives: { entry: "year", path: "/year/archives", office: true },
+  suggestionDesk: { entry: "suggestions", path: "/suggestions", office: true },
+  suggestionSettings: { entry: "suggestions", path: "/suggestions/settings", office: true },
   officeSettings: { ...ADMINISTERED, path: "/rooms/settings", officer: "SYSTEM_ADMINISTRATOR" },
   accounts: { ...ADMINISTERED, path: "/admin/accounts", officer: "SYSTEM_ADMINISTRATOR" },
   channels: { ...ADMINISTERED, path: "/admin/channels", officer: "SYSTEM_ADMINISTRATOR" },

@@ -37,6 +37,7 @@ export const MANUAL_PAGES = [
   "deputy-record",
   "veterans",
   "rounds",
+  "suggestions",
   "undo",
   "settings",
   "webhooks",

@@ -4,7 +4,8 @@ import { account, choice, contact, day, id, label, of, perhaps, prose } from "@/
 import { localTable } from "@/lib/kernel/tables/table"
 import { ITEM_KINDS, ITEM_STATES, SIGNER_ANSWERS, UNIT_PARTS } from "./schema/item"
 
-const office = { belongsTo: "office" } as const
+/** Motions and suggestions are permanent records (国家档案局令第8号), so the rule for erasing people leaves their names. */
+const office = { belongsTo: "office", keptForGood: true } as const
 const suggestionId = of("Suggestion")
 const anyDay = day(calendarDay.or(z.literal("")))
 
@@ -12,7 +13,7 @@ export const suggestionTables = {
   SuggestionDesk: localTable({ id }, { ...office, internal: "userIds settings" }),
   SuggestionIntake: localTable(
     { id, title: label(), eventId: perhaps("Event"), bodyId: perhaps("Body") },
-    { ...office, internal: "year kind motionDeadline closesAt signersNeeded countedFor" },
+    { ...office, internal: "year kind motionDeadline closesAt signersNeeded countedFor createdAt" },
   ),
   Suggestion: localTable(
     {
@@ -62,7 +63,8 @@ export const suggestionTables = {
       part: choice(UNIT_PARTS),
       handedOn: anyDay,
       endedOn: anyDay,
+      followUpId: perhaps("FollowUpItem"),
     },
-    { ...office, unique: [["followUpId"]], internal: "followUpId" },
+    { ...office, unique: [["followUpId"]] },
   ),
 }

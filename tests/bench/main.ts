@@ -15,6 +15,7 @@ const BENCHES = [
   { name: "bookings", processes: 1, times: 3 },
   { name: "api", processes: 1, times: 1 },
   { name: "directory", processes: 1, times: 1 },
+  { name: "suggestions", processes: 1, times: 1 },
   { name: "late-change", processes: 1, times: 4 },
   { name: "seating", processes: 2, times: 5 },
   { name: "arrange", processes: 1, times: 1 },

@@ -4,6 +4,8 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
 import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
 import {
   deskItemAsk,
@@ -42,14 +44,25 @@ import { deleteItems, readItemFile, saveAtDesk } from "@/lib/suggestions/store/s
 
 export const saveIntakeAction = timedAction("suggestions.intake", intakeAsk, saveIntake, refresh)
 export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeAsk, deleteIntake, refresh)
-export const saveSuggestionSettingsAction = timedAction("suggestions.settings", deskSettingsAsk, saveDeskSettings, refresh)
+export const saveSuggestionSettingsAction = timedAction(
+  "suggestions.settings",
+  deskSettingsAsk,
+  saveDeskSettings,
+  refresh,
+)
 
 const readFile = runAside("lib/suggestions/store/staff-entry", { readItemFile })
 
-export const readSuggestionFileAction = formAction("suggestions.read_file", z.object({ file: z.instanceof(File) }), async (actor, { file }) =>
-  readFile(actor, { name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) }),
+export const readSuggestionFileAction = formAction(
+  "suggestions.read_file",
+  z.object({ file: z.instanceof(File) }),
+  async (actor, { file }) =>
+    readFile(actor, { name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) }),
 )
-export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextAsk, similarLines)
+export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextAsk, async (actor, ask) => {
+  const locale = await currentLocale()
+  return similarLines(actor, ask, { t: wordsFor(locale, "suggestions"), locale })
+})
 export const saveSuggestionAction = timedAction("suggestions.save", deskItemAsk, saveAtDesk)
 export const deleteSuggestionsAction = timedAction("suggestions.delete", itemsAsk, deleteItems)
 

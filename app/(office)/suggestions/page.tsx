@@ -1,8 +1,6 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField } from "@/components/ui/field"
-import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
@@ -20,6 +18,7 @@ import { deskView } from "@/lib/suggestions/schema/asks"
 import { ITEM_STATES, type Item } from "@/lib/suggestions/schema/item"
 import { addressWith, ListFoot, ListSearch, NameLink, type SearchParams } from "../directory/_components/frame"
 import { type DeskRow, DeskTable } from "./_components/desk-table"
+import { IntakeChoice } from "./_components/intake-choice"
 import { IntakeDialog } from "./_components/intake-dialog"
 import { NotAtDesk } from "./_components/not-at-desk"
 import { deleteIntakeAction } from "./actions"
@@ -58,7 +57,12 @@ function ShortMotions({ list: { motions, counts }, words }: { list: DeskList; wo
     const count = counts.get(id)
     return count && fallsShort(count) ? (
       <div key={id} className="mb-3">
-        <Callout tone="amber" title={<NameLink href={`/suggestions/items/${id}`}>{words.t("waiting.short", { title: text.title })}</NameLink>}>
+        <Callout
+          tone="amber"
+          title={
+            <NameLink href={`/suggestions/items/${id}`}>{words.t("waiting.short", { title: text.title })}</NameLink>
+          }
+        >
           {countWords(count, words)}
         </Callout>
       </div>
@@ -75,7 +79,11 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
   const locale = await getLocale()
   const words = { t, locale }
   const { intakes, choices, list } = desk
-  const dialog = { sources: await intakeSources(actor), zone: choices.zone, thisYear: Number(choices.today.slice(0, 4)) }
+  const dialog = {
+    sources: await intakeSources(actor),
+    zone: choices.zone,
+    thisYear: Number(choices.today.slice(0, 4)),
+  }
   const mayRun = mayRunDesk(actor)
   if (!list)
     return (
@@ -103,7 +111,9 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
     }))
   const lead = [
     intake.title,
-    intake.motionDeadline ? t("own.deadline", time(intake.motionDeadline)) : intake.kind === "session" && t("desk.noDeadline"),
+    intake.motionDeadline
+      ? t("own.deadline", time(intake.motionDeadline))
+      : intake.kind === "session" && t("desk.noDeadline"),
     intake.closesAt && t("own.closesAt", time(intake.closesAt)),
   ]
   const actions = (
@@ -130,16 +140,29 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
           <ListSearch label={t("desk.search")} q={view.q} kept={{ intake: intake.id }} />
         </div>
         <div className="mb-3 flex flex-wrap items-end gap-2">
-          {intakes.length > 1 ? <IntakeChoice intakes={intakes} chosen={intake.id} /> : null}
+          {intakes.length > 1 ? (
+            <IntakeChoice intakes={intakes.map(({ id, title }) => ({ id, name: title }))} chosen={intake.id} />
+          ) : null}
           <IntakeDialog key={intake.id} {...dialog} intake={intake} />
           {mayRun ? <IntakeDialog {...dialog} /> : null}
           {mayRun && total === 0 ? (
-            <FormDialog size="sm" label={t("intake.delete")} lead={t("intake.deleteLead")} submit={t("intake.delete")} action={deleteIntakeAction} fixed={{ intakeId: intake.id }} />
+            <FormDialog
+              size="sm"
+              label={t("intake.delete")}
+              lead={t("intake.deleteLead")}
+              submit={t("intake.delete")}
+              action={deleteIntakeAction}
+              fixed={{ intakeId: intake.id }}
+            />
           ) : null}
         </div>
       </div>
       <Tabs label={t("columns.state")} tabs={tabs} />
-      <DeskTable key={`${intake.id} ${view.state}`} rows={list.rows.map((item) => rowOf(item, list, words))} choices={choices} />
+      <DeskTable
+        key={`${intake.id} ${view.state}`}
+        rows={list.rows.map((item) => rowOf(item, list, words))}
+        choices={choices}
+      />
       <ListFoot list={list} address={address(view.state)} />
     </>
   )

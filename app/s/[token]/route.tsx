@@ -12,6 +12,7 @@ import { route } from "@/lib/platform/route"
 import { ownRounds } from "@/lib/veterans/queries/own"
 import { ownCarCards } from "./own-car-cards"
 import { OwnRoundCards } from "./own-rounds"
+import { ownSuggestionsCard } from "./own-suggestions"
 
 type LinkedEvent = Awaited<ReturnType<typeof eventsOfLink>>[number]
 
@@ -55,6 +56,7 @@ async function standingPage(token: string): Promise<Response> {
           {wordsFor(locale, "duty")("mine")}
         </a>
       ) : null}
+      {await ownSuggestionsCard(token, link, locale)}
       {await ownCarCards(token, link, locale)}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
       {link.personId && (await isDeputy({ id: link.personId })) ? (

@@ -21,6 +21,7 @@ import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { projects } from "./parts/projects"
 import { sessionPapers } from "./parts/session-papers"
+import { suggestions } from "./parts/suggestions"
 import { thisWeek } from "./parts/this-week"
 import { veterans } from "./parts/veterans"
 import { visits } from "./parts/visits"
@@ -42,6 +43,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   busesAndMeals,
   sessionCosts,
   visits,
+  suggestions,
   projects,
   deputyRecords,
 ]

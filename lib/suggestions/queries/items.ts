@@ -23,12 +23,15 @@ const itemChoices = z.object({
 const signerAnswer = z.enum(SIGNER_ANSWERS)
 const unitPart = z.enum(UNIT_PARTS)
 
-export const intakeOf = ({ countedFor: _, kind, ...row }: SuggestionIntake): Intake => ({
+export const intakeOf = ({ countedFor: _, createdAt: __, kind, ...row }: SuggestionIntake): Intake => ({
   ...row,
   kind: intakeKind.parse(kind),
 })
 
-export const NEWEST_INTAKES: Prisma.SuggestionIntakeOrderByWithRelationInput[] = [{ year: "desc" }, { id: "desc" }]
+export const NEWEST_INTAKES: Prisma.SuggestionIntakeOrderByWithRelationInput[] = [
+  { year: "desc" },
+  { createdAt: "desc" },
+]
 
 /** Motions first, then by number, and what has none by the time of handing in. */
 export const BY_NUMBER: Prisma.SuggestionOrderByWithRelationInput[] = [

@@ -114,13 +114,12 @@ export async function itemForAuthor({ personId }: LinkedAuthor, itemId: string, 
   }
 }
 
-/** What the form of a draft offers; null when the deputy can write in no intake. `intakeId`: the one that is asked for. */
+/** What the form of a draft offers. `intakeId`: the one that is asked for. */
 export async function writingChoices(author: LinkedAuthor, intakeId: string, draft: Item | undefined, now: Date) {
   const open = await openIntakesOf(author, now)
   const intakes = draft && !open.some(({ id }) => id === draft.intake.id) ? [draft.intake, ...open] : open
   const intake = intakes.find(({ id }) => id === intakeId) ?? intakes[0]
-  if (!intake) return null
-  const deputies = (await deputiesOf(db(), intake, now)) ?? []
+  const deputies = (intake && (await deputiesOf(db(), intake, now))) ?? []
   const { longestText } = await suggestionSettingsOf()
   return { intake, intakes, deputies, longestText, zone: (await officeSettingsOf()).zone }
 }

@@ -4,6 +4,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { searchTerms } from "../rules/terms"
 import { proposedUnit } from "../rules/units"
+import { authorWords, numberWords, unitWords, type Words } from "../rules/words"
 import type { LinkedAuthor } from "../schema/asks"
 import { type Item, type ItemText, STANDING_STATES } from "../schema/item"
 import { atDesk } from "./desk"
@@ -11,10 +12,10 @@ import { AT_DESK } from "./filters"
 import { readItems } from "./items"
 
 /** `score`: how much of the asked text it shares, by weight and lessened for a long item. */
-export type SimilarItem = Item & { readonly score: number }
+type SimilarItem = Item & { readonly score: number }
 type Asked = ItemText & { readonly itemId: string }
 
-export const SHOWN_SIMILAR = 5
+const SHOWN_SIMILAR = 5
 /** So many items are read for one term. A term that has more is common, and counts half. */
 const READ_FOR_TERM = 500
 /** So many of the items that share most are then compared with every term. */
@@ -63,9 +64,19 @@ export const similarForAuthor = ({ personId }: LinkedAuthor, asked: Asked): Prom
     asked,
   )
 
-/** For the desk: among all items. Nothing for anybody else. */
-export const similarAtDesk = async (actor: Actor, asked: Asked): Promise<SimilarItem[]> =>
-  (await atDesk(actor)) ? similarAmong(Prisma.sql`true`, asked) : []
+/** A similar item as the desk's pages list it. */
+export type SimilarLine = { readonly id: string; readonly title: string; readonly notes: readonly string[] }
+
+/** For the desk: among all items. Refuses not_allowed. */
+export async function similarLines(actor: Actor, asked: Asked, words: Words): Promise<Outcome<SimilarLine[]>> {
+  if (!(await atDesk(actor))) return refuse({ code: "not_allowed" })
+  const lines = (await similarAmong(Prisma.sql`true`, asked)).map((item) => {
+    const head = [item.intake.year, numberWords(item, words), authorWords(item, words)].join(" · ")
+    const standing = item.state === "handedOver" ? unitWords(item, words) : words.t(`states.${item.state}`)
+    return { id: item.id, title: item.text.title, notes: [head, standing].filter(Boolean) }
+  })
+  return accept(lines)
+}
 
 export type UnitProposal = {
   itemId: string

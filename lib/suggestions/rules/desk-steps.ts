@@ -3,7 +3,10 @@ import type { Item } from "../schema/item"
 import { choiceOfUnits } from "./units"
 
 /** What the desk's buttons and dialogs know of an item. */
-export type DeskLine = Pick<Item, "id" | "kind" | "state" | "number" | "subject" | "proposal" | "wasMotion" | "isOpen"> & {
+export type DeskLine = Pick<
+  Item,
+  "id" | "kind" | "state" | "number" | "subject" | "proposal" | "wasMotion" | "isOpen"
+> & {
   readonly title: string
   readonly isMerged: boolean
   readonly byStaff: boolean
@@ -14,7 +17,13 @@ export type DeskLine = Pick<Item, "id" | "kind" | "state" | "number" | "subject"
 export function deskLineOf(item: Item, facts: Pick<DeskLine, "isMerged" | "isShort">): DeskLine {
   const { id, kind, state, number, subject, proposal, wasMotion, isOpen } = item
   const known = { id, kind, state, number, subject, proposal, wasMotion, isOpen }
-  return { ...known, ...facts, title: item.text.title, byStaff: item.enteredBy !== "", units: choiceOfUnits(item.units) }
+  return {
+    ...known,
+    ...facts,
+    title: item.text.title,
+    byStaff: item.enteredBy !== "",
+    units: choiceOfUnits(item.units),
+  }
 }
 
 const isBeforeHandOver = ({ state }: DeskLine): boolean => state === "handedIn" || state === "accepted"

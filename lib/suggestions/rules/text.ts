@@ -17,12 +17,15 @@ export const isSameText = (a: ItemText, b: ItemText): boolean =>
 
 const lengthOf = (text: string): number => Array.from(text).length
 
+/** The characters of the parts together. */
+export const textLength = (text: ItemText): number => TEXT_PARTS.reduce((sum, part) => sum + lengthOf(text[part]), 0)
+
 /** Why a text cannot be kept, even as a draft; null when it can. `longest`: the office's limit for its parts together. */
 export function lengthFault(text: ItemText, longest: number): Refusal | null {
   const titleLength = lengthOf(text.title)
   if (titleLength > ITEM_LIMITS.title)
     return { code: "suggestion_title_too_long", input: "title", length: titleLength, most: ITEM_LIMITS.title }
-  const length = TEXT_PARTS.reduce((sum, part) => sum + lengthOf(text[part]), 0)
+  const length = textLength(text)
   if (length === 0 && titleLength === 0) return { code: "suggestion_empty", input: "title" }
   const input = TEXT_PARTS.reduce((most, part) => (text[part].length > text[most].length ? part : most))
   return length > longest ? { code: "suggestion_too_long", input, length, most: longest, over: length - longest } : null

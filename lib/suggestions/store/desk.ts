@@ -14,11 +14,11 @@ export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Da
 /** Milliseconds for a write that may hand over a thousand items. */
 const LONGEST = 110_000
 
-/** Every write of the desk runs here: in one transaction, and in turn, so that no number is given twice. Refuses not_at_desk. */
+/** Every write of the desk runs here: in one transaction, and in turn, so that no number is given twice. Refuses not_allowed. */
 export const onDesk = <T>(actor: Actor, now: Date, work: (writing: Writing) => Promise<Outcome<T>>) =>
   inTransaction<Outcome<T>>(
     async (tx) => {
-      if (!(await atDesk(actor, tx))) return refuse({ code: "not_at_desk" })
+      if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
       await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('suggestions'))`
       return work({ tx, actor, now })
     },

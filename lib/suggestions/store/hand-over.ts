@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { writeAudits } from "@/lib/audit/store"
-import { openBooks } from "@/lib/follow-up/store/books"
+import { latest, openBooks } from "@/lib/follow-up/store/books"
 import { unitNamed } from "@/lib/follow-up/store/parts"
 import type { Actor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -114,7 +114,7 @@ export const handOver = (actor: Actor, ask: z.output<typeof handOverAsk>, now: D
     const unitsOf = (item: Item): readonly ItemUnit[] =>
       given.value.length > 0 ? given.value : (all.find(({ id }) => id === item.mergedIntoId) ?? item).units
     const { zone } = await officeSettingsOf(tx)
-    const from = items.map(({ handedInAt }) => dayOf(handedInAt ?? now, zone)).reduce((a, b) => (a > b ? a : b), "")
+    const from = latest(...items.map(({ handedInAt }) => dayOf(handedInAt ?? now, zone)))
     if (day < from || day > dayOf(now, zone)) return refuse({ code: "hand_over_day_wrong", input: "day", from })
     const bare = items.filter((item) => unitsOf(item).length === 0)
     if (bare[0]) return refuse({ code: "suggestion_without_unit", count: bare.length, title: bare[0].text.title })

@@ -18,9 +18,9 @@ import { itemSubject, leaveMerges, movedOn, onDesk, onItems, type Writing } from
 import { tellSigners } from "./tell"
 import { changesText, insertDraft, type NamedSigner, overwritesOthers, signerData, twinFault, writeText } from "./texts"
 
-/** What a Word file says, for the form. Nothing is stored. Refusals: not_at_desk, and those of the reader of files. */
+/** What a Word file says, for the form. Nothing is stored. Refusals: not_allowed, and those of the reader of files. */
 export async function readItemFile(actor: Actor, file: SpreadsheetFile): Promise<Outcome<ReadItem>> {
-  if (!(await atDesk(actor))) return refuse({ code: "not_at_desk" })
+  if (!(await atDesk(actor))) return refuse({ code: "not_allowed" })
   const lines = await readDocumentLines(file)
   if (!lines.ok) return lines
   const length = lines.value.reduce((sum, line) => sum + line.length, 0)
@@ -91,8 +91,9 @@ function correctionFault(item: Item, ask: DeskItemAsk): Refusal | null {
   if (item.state === "withdrawn") return movedOn(item).refusal
   if (overwritesOthers(item, textOf(ask), ask.seen)) return { code: "suggestion_changed_meanwhile" }
   const isSettled = item.state === "accepted" || item.state === "handedOver"
-  return isSettled && !ask.wordingOnly && changesText(item, textOf(ask))
-    ? { code: "suggestion_wording_only", input: "wordingOnly" }
+  const byLink = signedBy(item).some(({ onPaper }) => !onPaper)
+  return isSettled && byLink && !ask.wordingOnly && changesText(item, textOf(ask))
+    ? { code: "suggestion_wording_only" }
     : null
 }
 

@@ -19,6 +19,7 @@ CREATE TABLE "SuggestionIntake" (
     "closesAt" TIMESTAMPTZ(3),
     "signersNeeded" INTEGER NOT NULL DEFAULT 10,
     "countedFor" TIMESTAMPTZ(3),
+    "createdAt" TIMESTAMPTZ(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
 
     CONSTRAINT "SuggestionIntake_pkey" PRIMARY KEY ("id")
 );
@@ -175,6 +176,9 @@ ALTER TABLE "SuggestionAssignment" ADD CONSTRAINT "SuggestionAssignment_suggesti
 
 -- AddForeignKey
 ALTER TABLE "SuggestionAssignment" ADD CONSTRAINT "SuggestionAssignment_unitId_fkey" FOREIGN KEY ("unitId") REFERENCES "Unit"("id") ON DELETE SET NULL ON UPDATE CASCADE;
+
+-- AddForeignKey
+ALTER TABLE "SuggestionAssignment" ADD CONSTRAINT "SuggestionAssignment_followUpId_fkey" FOREIGN KEY ("followUpId") REFERENCES "FollowUpItem"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 
 -- Guards
 ALTER TABLE "SuggestionIntake" ADD CONSTRAINT "SuggestionIntake_kind" CHECK (kind IN ('session', 'between', 'ledger'));

@@ -164,6 +164,7 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /events/[eventId]/people/export",
       "GET /events/[eventId]/schedule/export/[format]",
       "GET /rooms/week-list/file",
+      "GET /suggestions/paper",
       "GET /veterans/paper",
     ])
   })

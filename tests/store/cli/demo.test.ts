@@ -40,6 +40,9 @@ import { pollsWhere } from "@/lib/polls/queries/polls"
 import { projectsOf } from "@/lib/polls/queries/projects"
 import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
 import { meetingLines } from "@/lib/small-meetings/queries/list"
+import { deskPage } from "@/lib/suggestions/queries/pages"
+import { fallsShort } from "@/lib/suggestions/rules/signers"
+import { deskView } from "@/lib/suggestions/schema/asks"
 import { myTasks } from "@/lib/tasks/queries/tasks"
 import { todayFor } from "@/lib/today/queries/today"
 import { callListFor } from "@/lib/units/queries/calls"
@@ -99,6 +102,9 @@ test("the office's pages have something to show", async () => {
     cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
+    shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
+      fallsShort,
+    ),
     closedRounds: (await roundsPage(actor, 1, now))?.rows.filter(({ round }) => round.closed),
   }
   for (const [page, rows] of Object.entries(pages)) expect.soft(rows?.length, page).toBeGreaterThan(0)

@@ -6,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { taskPaperAsk } from "@/lib/tasks/schema"
 import { votePaperAsk } from "@/lib/votes/schema/paper"
+import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -119,6 +120,11 @@ function variantsOf(path: string): Asked[] {
     "/veterans/paper": papers(["round", "routes", "wishes"], `round=${event.params.roundId}&format=xlsx`),
     "/s/[token]/calendar.ics": [{ params: { token: event.standingToken } }],
     "app/(office)/help/[page]/page.tsx": [{ params: { page: "today" } }],
+    "/s/[token]/suggestions": [{ params: { token: event.standingToken } }],
+    "/s/[token]/suggestions/[itemId]": [{ params: { token: event.standingToken, itemId: SUGGESTIONS.itemId } }],
+    "/p/[link]/suggestions/[itemId]": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "app/(office)/suggestions/items/[itemId]/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "app/(office)/suggestions/items/[itemId]/edit/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
     "/s/[token]/cars": [{ params: { token: event.standingToken } }],
     "/cars/people": [{ search: "q=赵" }],
     "/directory/find": [{ search: "q=赵" }],

@@ -11,6 +11,7 @@ import { startMinutes } from "@/lib/minutes/store/start"
 import { db } from "@/lib/platform/db"
 import { draftSheetAsk } from "@/lib/run-sheet/schema"
 import { draftRunSheet } from "@/lib/run-sheet/store/edit"
+import { makeSuggestionsWorld } from "@/tests/support/actions/suggestions-world"
 import { makeUser } from "@/tests/support/users"
 import { lateDesk, later } from "../late-change/desk"
 import { readablePaper } from "../materials/papers"
@@ -169,6 +170,7 @@ export async function eventWithSecrets() {
   await db().body.create({ data: { name: "县人大", kind: "congress", members: deputies, keepers } })
   accepted(await issueStandingLink(organiser, holder, later(0)))
   const [standing] = await standingLinksFor(organiser, holder)
+  await makeSuggestionsWorld(organiser.id, eventId, { personId, name: "赵四" })
   const veteran = { address: SECRETS.homeAddress.text, health: SECRETS.healthRemark.text }
   const ids = {
     ...(await roundWithSecrets(organiser.id, personId, holder.personId, veteran)),

@@ -19,6 +19,7 @@ import { roomInputs } from "./inputs-rooms"
 import { seatingInputs } from "./inputs-seating"
 import { smallMeetingInputs } from "./inputs-small-meetings"
 import { startInputs } from "./inputs-start"
+import { suggestionInputs } from "./inputs-suggestions"
 import { veteranInputs } from "./inputs-veterans"
 import { visitInputs } from "./inputs-visits"
 import { webhookInputs } from "./inputs-webhooks"
@@ -49,6 +50,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...directoryInputs,
   ...lodgingInputs,
   ...veteranInputs,
+  ...suggestionInputs,
   ...meetingInputs,
   ...materialInputs,
   ...minutesInputs,

@@ -11,6 +11,7 @@ import { makeCarsWorld } from "./cars-world"
 import { makeDeputyRecordWorld } from "./deputy-record-world"
 import { makeDirectoryWorld } from "./directory-world"
 import { makeRoomsWorld } from "./rooms-world"
+import { makeSuggestionsWorld } from "./suggestions-world"
 import { makeVeteransWorld } from "./veterans-world"
 
 const EMPTY_PLAN = planFormat.freeze(sessionPlan([], bigHall(1, 2)))
@@ -278,6 +279,7 @@ export async function makeWorld(): Promise<void> {
   await makeDirectoryWorld(ORGANISER)
   await makeDeputyRecordWorld(ORGANISER)
   await makeCarsWorld()
+  await makeSuggestionsWorld(ORGANISER, WORLD.eventId, { personId: WORLD.humanId, name: "代表甲" })
   await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })
 }

@@ -49,6 +49,8 @@ import { MOST_STEPS } from "@/lib/run-sheet/schema"
 import { MOST_WORDS } from "@/lib/run-sheet/store/edit"
 import { MOST_MARKS } from "@/lib/run-sheet/store/press"
 import { MOST_FILES as MOST_DROPPED } from "@/lib/start/schema"
+import { ITEM_LIMITS as SUGGESTION } from "@/lib/suggestions/schema/item"
+import { MOST_OWN_ITEMS } from "@/lib/suggestions/store/own-draft"
 import { MOST_ITEMS } from "@/lib/tasks/rules/template-table"
 import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
 import { MOST_TASKS } from "@/lib/tasks/store/write"
@@ -208,6 +210,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
     { input: "A round", rows: n`${MOST_ROUND_DAYS} days, ${MOST_TEAMS} teams` },
+    {
+      input: "A motion or a suggestion",
+      size: n`a title of ${SUGGESTION.title} characters; a text of as many as the office sets, at most ${SUGGESTION.text}`,
+      rows: n`${SUGGESTION.signers} signers, ${SUGGESTION.units} units; ${MOST_OWN_ITEMS} of one deputy in an intake; ${SUGGESTION.bulk} in one step of the desk`,
+    },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
   ],
   Requests: [

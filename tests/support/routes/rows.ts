@@ -1,3 +1,4 @@
+import { SUGGESTIONS } from "../actions/suggestions-world"
 import { WORLD } from "../actions/world"
 
 export type RouteRow = {
@@ -42,6 +43,13 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /s/[token]/[eventId]": { stranger: 404, params: { token: link, eventId } },
   "GET /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
   "POST /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
+  "GET /p/[link]/suggestions": { stranger: 404, params: { link } },
+  "GET /p/[link]/suggestions/[itemId]": { stranger: 404, params: { link, itemId: SUGGESTIONS.itemId } },
+  "POST /p/[link]/suggestions/[itemId]": { stranger: 404, params: { link, itemId: SUGGESTIONS.itemId } },
+  "GET /s/[token]/suggestions": { stranger: 404, params: { token: link } },
+  "GET /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },
+  "POST /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },
+  "GET /suggestions/paper": { stranger: 401, search: `?paper=catalogue&format=xlsx&intake=${SUGGESTIONS.intakeId}` },
   "GET /veterans/paper": { stranger: 401, search: "?paper=roll&format=xlsx" },
   "GET /s/[token]/allowance": { stranger: 404, params: { token: link } },
   "GET /s/[token]/driver": { stranger: 404, params: { token: link } },

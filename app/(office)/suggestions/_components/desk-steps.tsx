@@ -146,5 +146,9 @@ export const DeskSteps = ({ lines, ...rest }: Props) =>
     .filter(isStep)
     .map((step) => {
       const fitting = lines.filter(DESK_STEPS[step])
-      return <Fragment key={step}>{fitting.length > 0 ? <StepDialog {...rest} step={step} lines={fitting} /> : null}</Fragment>
+      return (
+        <Fragment key={step}>
+          {fitting.length > 0 ? <StepDialog {...rest} step={step} lines={fitting} /> : null}
+        </Fragment>
+      )
     })

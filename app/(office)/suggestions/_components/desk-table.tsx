@@ -47,7 +47,8 @@ export function DeskTable({ rows, choices }: { rows: readonly DeskRow[]; choices
       {line.isShort ? t("desk.short") : t(`states.${line.state}`)}
     </Badge>,
   ]
-  if (rows.length === 0) return <p className="m-0 rounded-lg border border-line bg-white p-4 text-ink-2">{t("desk.empty")}</p>
+  if (rows.length === 0)
+    return <p className="m-0 rounded-lg border border-line bg-white p-4 text-ink-2">{t("desk.empty")}</p>
   return (
     <div className="rounded-lg border border-line bg-white">
       <div className="top-0 z-10 flex flex-wrap items-center gap-2 rounded-t-lg border-line border-b bg-white px-3 py-2 lg:sticky">

@@ -6,7 +6,13 @@ import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 
 /** Leads to the list of another intake. */
-export function IntakeChoice({ intakes, chosen }: { intakes: readonly { id: string; name: string }[]; chosen: string }) {
+export function IntakeChoice({
+  intakes,
+  chosen,
+}: {
+  intakes: readonly { id: string; name: string }[]
+  chosen: string
+}) {
   const t = useTranslations("suggestions")
   const router = useRouter()
   return (

@@ -34,15 +34,35 @@ function IntakeFields({ intake, sources, zone, thisYear }: Props) {
   return (
     <>
       {intake && (intake.eventId ?? intake.bodyId) ? null : (
-        <SelectField name="source" label={t("intake.source")} value={value} onChange={({ target }) => setValue(target.value)}>
+        <SelectField
+          name="source"
+          label={t("intake.source")}
+          value={value}
+          onChange={({ target }) => setValue(target.value)}
+        >
           {intake ? <option value="">{t("intake.asItIs")}</option> : null}
-          {group(t("intake.sessions"), sources.filter((option) => option.year !== null))}
-          {group(t("intake.bodies"), sources.filter((option) => option.year === null))}
+          {group(
+            t("intake.sessions"),
+            sources.filter((option) => option.year !== null),
+          )}
+          {group(
+            t("intake.bodies"),
+            sources.filter((option) => option.year === null),
+          )}
         </SelectField>
       )}
       <TextField key={title} name="title" label={t("intake.name")} defaultValue={title} maxLength={120} required />
       <FieldGroup least={220}>
-        <TextField key={year} name="year" type="number" label={t("intake.year")} defaultValue={year} min={1949} max={2200} required />
+        <TextField
+          key={year}
+          name="year"
+          type="number"
+          label={t("intake.year")}
+          defaultValue={year}
+          min={1949}
+          max={2200}
+          required
+        />
         <TextField
           className={isSession ? undefined : "hidden"}
           name="signersNeeded"

@@ -76,7 +76,11 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
   const itemId = stored?.id ?? newId
   const similar = useSimilar(itemId, values)
   const fill = ({ rest: unread, kind, ...read }: ReadItem) => {
-    const filled = { lead: read.lead || values.lead, signers: read.signers || values.signers, contact: read.contact || values.contact }
+    const filled = {
+      lead: read.lead || values.lead,
+      signers: read.signers || values.signers,
+      contact: read.contact || values.contact,
+    }
     setValues({ ...values, ...read, ...filled, kind: kinds.includes(kind) ? kind : values.kind })
     setRest(unread)
   }
@@ -95,7 +99,8 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
     onChange: ({ target }: { target: { value: string } }) => setValues({ ...values, [name]: target.value }),
   })
   const { kind } = values
-  const chooseKind = (name: string) => setValues({ ...values, kind: ITEM_KINDS.find((other) => other === name) ?? kind })
+  const chooseKind = (name: string) =>
+    setValues({ ...values, kind: ITEM_KINDS.find((other) => other === name) ?? kind })
   return (
     <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_22rem]">
       <Panel padded>
@@ -129,7 +134,12 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
           onDone={finish}
         >
           <FieldGroup least={200}>
-            <SelectField name="kind" label={t("fields.kind")} value={kind} onChange={({ target }) => chooseKind(target.value)}>
+            <SelectField
+              name="kind"
+              label={t("fields.kind")}
+              value={kind}
+              onChange={({ target }) => chooseKind(target.value)}
+            >
               {optionsFor(kinds, (name) => t(`kinds.${name}`))}
             </SelectField>
             <TextField {...field("lead")} label={t("fields.lead")} list={list} autoComplete="off" required />
@@ -137,14 +147,26 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
           </FieldGroup>
           <TextField {...field("title")} label={t("fields.title")} />
           {shownParts(kind, values).map((part) => (
-            <TextAreaField key={part} {...field(part)} label={t(`parts.${kind}.${part}`)} rows={part === "cause" ? 2 : 7} />
+            <TextAreaField
+              key={part}
+              {...field(part)}
+              label={t(`parts.${kind}.${part}`)}
+              rows={part === "cause" ? 2 : 7}
+            />
           ))}
-          <p className="m-0 text-ink-2 text-sm">{t("text.length", { length: textLength(values), most: longestText })}</p>
+          <p className="m-0 text-ink-2 text-sm">
+            {t("text.length", { length: textLength(values), most: longestText })}
+          </p>
           <TextAreaField {...field("signers")} label={t("fields.signers")} hint={t("entry.signersHint")} rows={2} />
           <FieldGroup least={240}>
             <TextField {...field("delegation")} label={t("fields.delegation")} />
             {!stored || stored.byStaff ? (
-              <TextField {...field("receivedAt")} type="datetime-local" label={t("fields.receivedAt")} hint={t("entry.receivedHint")} />
+              <TextField
+                {...field("receivedAt")}
+                type="datetime-local"
+                label={t("fields.receivedAt")}
+                hint={t("entry.receivedHint")}
+              />
             ) : null}
           </FieldGroup>
           {!stored || stored.isDraft ? <CheckField name="asDraft" label={t("entry.asDraft")} /> : null}

@@ -26,14 +26,24 @@ export function ProposedUnits({ label, itemIds, units }: Props) {
         {label}
       </Button>
       <Dialog wide open={proposals !== null} onClose={close} title={label} lead={t("steps.recommend.lead")}>
-        <ActionForm action={planEachUnitAction} fixed={{}} submit={t("steps.plan.label")} done={t("saved")} onDone={close}>
+        <ActionForm
+          action={planEachUnitAction}
+          fixed={{}}
+          submit={t("steps.plan.label")}
+          done={t("saved")}
+          onDone={close}
+        >
           {proposals?.map(({ itemId, title, unit, because }, at) => (
             <div key={itemId}>
               <input type="hidden" name={`plans.${at}.itemId`} value={itemId} />
               <TextField
                 name={`plans.${at}.unit`}
                 label={title}
-                hint={because ? t("handling.because", { year: String(because.year), title: because.title }) : t("handling.noPrecedent")}
+                hint={
+                  because
+                    ? t("handling.because", { year: String(because.year), title: because.title })
+                    : t("handling.noPrecedent")
+                }
                 defaultValue={unit}
                 list={list}
                 maxLength={100}

@@ -9,7 +9,12 @@ export function SimilarLines({ lines }: { lines: readonly SimilarLine[] | null }
     <ul className="m-0 flex list-none flex-col gap-2 p-0">
       {lines.map(({ id, title, notes }) => (
         <li key={id}>
-          <a href={`/suggestions/items/${id}`} target="_blank" rel="noopener" className="inline-block min-h-6 font-medium text-blue">
+          <a
+            href={`/suggestions/items/${id}`}
+            target="_blank"
+            rel="noopener"
+            className="inline-block min-h-6 font-medium text-blue"
+          >
             {title}
           </a>
           {notes.map((note) => (

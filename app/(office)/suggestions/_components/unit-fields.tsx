@@ -31,7 +31,12 @@ export function UnitFields({ units, given = NO_UNITS }: { units: readonly string
       <SelectField name="mode" label={t("handling.mode")} value={mode} onChange={({ target }) => setMode(target.value)}>
         {optionsFor(HANDLING_MODES, (name) => t(`handling.modes.${name}`))}
       </SelectField>
-      <TextField {...field} name="unit" label={t(mode === "lead" ? "handling.leadUnit" : "handling.unit")} defaultValue={given.unit} />
+      <TextField
+        {...field}
+        name="unit"
+        label={t(mode === "lead" ? "handling.leadUnit" : "handling.unit")}
+        defaultValue={given.unit}
+      />
       {numbers.map((number) => (
         <TextField
           {...field}

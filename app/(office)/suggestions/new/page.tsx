@@ -1,5 +1,5 @@
-import { getTranslations } from "next-intl/server"
 import { redirect } from "next/navigation"
+import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { requireActor } from "@/lib/platform/auth"
@@ -15,7 +15,11 @@ export async function generateMetadata() {
 }
 
 export default async function NewSuggestionPage({ searchParams }: { searchParams: SearchParams }) {
-  const form = await deskForm(await requireActor(), { intakeId: deskView.parse(await searchParams).intake }, clock.now())
+  const form = await deskForm(
+    await requireActor(),
+    { intakeId: deskView.parse(await searchParams).intake },
+    clock.now(),
+  )
   if (!form) redirect("/suggestions")
   const t = await getTranslations("suggestions")
   const { intake, deputies, longestText } = form

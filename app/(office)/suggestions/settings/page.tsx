@@ -63,7 +63,13 @@ export default async function SuggestionSettingsPage() {
           required
         />
       </FieldGroup>
-      <TextAreaField data-lines name="settings.subjects" label={t("settings.subjects")} defaultValue={settings.subjects.join("\n")} rows={8} />
+      <TextAreaField
+        data-lines
+        name="settings.subjects"
+        label={t("settings.subjects")}
+        defaultValue={settings.subjects.join("\n")}
+        rows={8}
+      />
       <input type="hidden" name="userIds[]" value="" />
       {staff.length > 0 ? (
         <FieldGroup legend={t("settings.staff")}>

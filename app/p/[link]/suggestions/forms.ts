@@ -50,11 +50,19 @@ export async function openItemAddress(reader: SuggestionsReader, itemId: string,
   if (draft) {
     const asked = coSignersOf(draft).filter(({ answer }) => answer !== "declined")
     const invited = asked.map(({ personId }) => personId).filter((id) => id !== null)
-    const typed = { ...draft.text, itemId, intakeId: draft.intake.id, kind: draft.kind, contact: draft.contact, invited }
+    const typed = {
+      ...draft.text,
+      itemId,
+      intakeId: draft.intake.id,
+      kind: draft.kind,
+      contact: draft.contact,
+      invited,
+    }
     return writePage(reader, typed, draft)
   }
   const now = clock.now()
-  if (!kind || (await itemForAuthor(reader.author, itemId, now))) return itemPage(reader, itemId, { done: search.get("said") })
+  if (!kind || (await itemForAuthor(reader.author, itemId, now)))
+    return itemPage(reader, itemId, { done: search.get("said") })
   if (!itemIdInput.safeParse(itemId).success) return noItemPage(reader)
   if ((await openIntakesOf(reader.author, now)).length === 0) return leadTo(`${reader.home}/suggestions`)
   return writePage(reader, { ...typedIn(new URLSearchParams(), itemId), kind, intakeId: search.get("intake") ?? "" })

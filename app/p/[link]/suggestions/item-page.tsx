@@ -10,7 +10,15 @@ import { itemForAuthor } from "@/lib/suggestions/queries/own"
 import { ownSteps } from "@/lib/suggestions/rules/own-steps"
 import { fallsShort } from "@/lib/suggestions/rules/signers"
 import { shownParts, textMark } from "@/lib/suggestions/rules/text"
-import { countWords, numberWords, partWords, signerWords, titleWords, unitWords, type Words } from "@/lib/suggestions/rules/words"
+import {
+  countWords,
+  numberWords,
+  partWords,
+  signerWords,
+  titleWords,
+  unitWords,
+  type Words,
+} from "@/lib/suggestions/rules/words"
 import type { OwnStep } from "@/lib/suggestions/schema/asks"
 import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/suggestions/schema/item"
 import { htmlPage } from "../document"
@@ -102,7 +110,14 @@ export async function itemPage(
         {isLead && !done && !isShort ? <p className="mt-2 mb-0">{t(`own.next.${item.state}`)}</p> : null}
       </div>
       {item.reason ? (
-        <Callout tone="amber" title={item.wasMotion && item.state !== "sentBack" && item.state !== "withdrawn" ? t("wasMotion") : t(`states.${item.state}`)}>
+        <Callout
+          tone="amber"
+          title={
+            item.wasMotion && item.state !== "sentBack" && item.state !== "withdrawn"
+              ? t("wasMotion")
+              : t(`states.${item.state}`)
+          }
+        >
           {t("fields.reason") + colonOf(locale) + item.reason}
         </Callout>
       ) : null}
@@ -133,7 +148,10 @@ export async function itemPage(
         </ul>
       </Section>
       {earlier.map((text) => (
-        <Fold key={text.version} title={t("text.earlier", { version: text.version, time: stampOf(text.at, zone), name: text.byName })}>
+        <Fold
+          key={text.version}
+          title={t("text.earlier", { version: text.version, time: stampOf(text.at, zone), name: text.byName })}
+        >
           <p className="m-0 break-words font-semibold">{text.title}</p>
           <TextParts kind={item.kind} text={text} words={words} />
         </Fold>

@@ -53,7 +53,9 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
     const count = counts.get(item.id)
     return (
       <ItemCard key={item.id} item={item} home={home} words={words}>
-        {count ? <span className={fallsShort(count) ? "block text-amber" : "block"}>{countWords(count, words)}</span> : null}
+        {count ? (
+          <span className={fallsShort(count) ? "block text-amber" : "block"}>{countWords(count, words)}</span>
+        ) : null}
         {item.state === "sentBack" ? <span className="block text-amber">{item.reason}</span> : null}
       </ItemCard>
     )
@@ -74,7 +76,14 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
       {open.length > 0 || q !== "" ? (
         <Section title={t("own.opened")}>
           <form id="open" action={`${address}#open`} className="flex gap-2">
-            <input type="search" name="q" defaultValue={q} maxLength={60} aria-label={t("own.search")} className={FIELD} />
+            <input
+              type="search"
+              name="q"
+              defaultValue={q}
+              maxLength={60}
+              aria-label={t("own.search")}
+              className={FIELD}
+            />
             <button type="submit" className={`${PLAIN_BUTTON} whitespace-nowrap`}>
               {t("own.find")}
             </button>

@@ -12,7 +12,8 @@ import type { Item } from "@/lib/suggestions/schema/item"
 
 export const CARD = "block break-words rounded-lg border border-line bg-white px-4 py-3 text-ink no-underline"
 export const FIELD = "min-h-11 w-full rounded-md border border-line bg-white px-2.5 py-2 text-[1em]"
-const BUTTON = "flex min-h-11 flex-1 items-center justify-center rounded-md border px-4 text-center text-[1em] no-underline"
+const BUTTON =
+  "flex min-h-11 flex-1 items-center justify-center rounded-md border px-4 text-center text-[1em] no-underline"
 export const PLAIN_BUTTON = `${BUTTON} border-line bg-white font-medium text-ink`
 export const MAIN_BUTTON = `${BUTTON} border-seal bg-seal font-semibold text-white`
 
@@ -23,7 +24,10 @@ export async function pageWords(): Promise<Words> {
 
 export function refusalText(refusal: Refusal, locale: Locale): string {
   const values = Object.fromEntries(
-    Object.entries(refusal).map(([name, value]) => [name, Array.isArray(value) ? listed(value, locale) : String(value)]),
+    Object.entries(refusal).map(([name, value]) => [
+      name,
+      Array.isArray(value) ? listed(value, locale) : String(value),
+    ]),
   )
   const code = refusal.code === "bad_input" && refusal.most ? "input_too_large" : refusal.code
   return messageOfData(wordsFor(locale, "refusals"), code, values)

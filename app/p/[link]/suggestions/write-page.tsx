@@ -74,7 +74,9 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
         <Tick key={signer.id} personId={signer.personId ?? ""} isTicked={invited.includes(signer.personId ?? "")}>
           {signer.name}{" "}
           <span className="text-[0.9em] text-ink-2">
-            {inOffice.some(({ personId }) => personId === signer.personId) ? signerWords(signer, words) : t("own.ended")}
+            {inOffice.some(({ personId }) => personId === signer.personId)
+              ? signerWords(signer, words)
+              : t("own.ended")}
           </span>
         </Tick>
       ))}
@@ -90,7 +92,9 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
                 {members.map(({ personId, name, unit }) => (
                   <Tick key={personId} personId={personId} isTicked={invited.includes(personId)}>
                     {name}
-                    {(namesakes.get(name)?.length ?? 0) > 1 ? <span className="block text-[0.8em] text-ink-2">{unit}</span> : null}
+                    {(namesakes.get(name)?.length ?? 0) > 1 ? (
+                      <span className="block text-[0.8em] text-ink-2">{unit}</span>
+                    ) : null}
                   </Tick>
                 ))}
               </div>
@@ -123,7 +127,9 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
       {problem && !fields.some((field) => field === refusal?.input) ? <Problem>{problem}</Problem> : null}
       <p className="m-0 text-ink-2">{t(`own.hints.${kind}`, { needed: intake?.signersNeeded ?? 0 })}</p>
       {deadline ? <p className="m-0">{t("own.deadline", { time: dayAndTime(deadline, zone, locale) })}</p> : null}
-      {draft?.state === "sentBack" ? <Callout tone="amber" title={t("mail.sentBack", { reason: draft.reason })} /> : null}
+      {draft?.state === "sentBack" ? (
+        <Callout tone="amber" title={t("mail.sentBack", { reason: draft.reason })} />
+      ) : null}
       {signed > 0 ? <Callout tone="amber" title={t("own.signedWarning", { count: signed })} /> : null}
       <form
         id="writing"
@@ -182,7 +188,12 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
           {t("own.steps.handIn")}
         </button>
         {otherKind ? (
-          <button type="submit" name="then" value={otherKind} className="min-h-11 border-0 bg-transparent text-[1em] text-blue">
+          <button
+            type="submit"
+            name="then"
+            value={otherKind}
+            className="min-h-11 border-0 bg-transparent text-[1em] text-blue"
+          >
             {t(`own.as.${otherKind}`)}
           </button>
         ) : null}

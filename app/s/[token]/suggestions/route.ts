@@ -1,7 +1,7 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
-import { route } from "@/lib/platform/route"
 import { listPage } from "@/app/p/[link]/suggestions/list-page"
 import { readerOfStandingLink } from "@/app/p/[link]/suggestions/reader"
+import { route } from "@/lib/platform/route"
 
 /** A deputy's motions and suggestions, and those that are open to all. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ token: string }> }) => {

@@ -12,11 +12,20 @@ import { stampOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { type DeskItem, deskItem } from "@/lib/suggestions/queries/pages"
-import { similarAtDesk, similarLineOf, unitProposals } from "@/lib/suggestions/queries/similar"
+import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
 import { deskLineOf } from "@/lib/suggestions/rules/desk-steps"
 import { fallsShort } from "@/lib/suggestions/rules/signers"
 import { shownParts } from "@/lib/suggestions/rules/text"
-import { countWords, numberWords, partWords, STATE_TONES, signerWords, titleWords, unitWords, type Words } from "@/lib/suggestions/rules/words"
+import {
+  countWords,
+  numberWords,
+  partWords,
+  STATE_TONES,
+  signerWords,
+  titleWords,
+  unitWords,
+  type Words,
+} from "@/lib/suggestions/rules/words"
 import type { ItemKind, ItemText } from "@/lib/suggestions/schema/item"
 import { NameLink } from "../../../directory/_components/frame"
 import { DeskSteps } from "../../_components/desk-steps"
@@ -69,7 +78,7 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
   const { item, count, earlier, mergedWith, choices } = found
   const t = await getTranslations("suggestions")
   const words = { t, locale: await getLocale() }
-  const similar = await similarAtDesk(actor, { ...item.text, itemId })
+  const similar = await similarLines(actor, { ...item.text, itemId }, words)
   const proposals = await unitProposals(actor, { itemIds: [itemId] })
   const [proposal] = proposals.ok ? proposals.value : []
   const isShort = count !== undefined && fallsShort(count)
@@ -85,7 +94,9 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
   const actions = (
     <>
       <LinkButton href={listAddress}>{t("desk.toList")}</LinkButton>
-      {item.state === "withdrawn" ? null : <LinkButton href={`/suggestions/items/${itemId}/edit`}>{t("desk.correct")}</LinkButton>}
+      {item.state === "withdrawn" ? null : (
+        <LinkButton href={`/suggestions/items/${itemId}/edit`}>{t("desk.correct")}</LinkButton>
+      )}
       <FileLink href={`/suggestions/paper?paper=sheets&item=${itemId}`}>{t("paper.print")}</FileLink>
     </>
   )
@@ -98,7 +109,11 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
       <PageHead title={titleWords(item, words)} lead={lead} actions={actions} />
       <div className="mb-4 flex flex-col gap-3">
         <div className="flex flex-wrap gap-2">
-          <DeskSteps lines={[deskLineOf(item, { isShort, isMerged: mergedWith.length > 0 })]} choices={choices} listAddress={listAddress} />
+          <DeskSteps
+            lines={[deskLineOf(item, { isShort, isMerged: mergedWith.length > 0 })]}
+            choices={choices}
+            listAddress={listAddress}
+          />
         </div>
         {count ? (
           <Callout tone={isShort ? "amber" : "pine"} title={countWords(count, words)}>
@@ -107,9 +122,21 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
         ) : null}
         {proposal?.because ? (
           <Callout
-            action={<ActionButton size="sm" label={t("desk.adopt")} action={planUnitsAction} input={{ itemIds: [itemId], unit: proposal.unit }} done={t("saved")} />}
+            action={
+              <ActionButton
+                size="sm"
+                label={t("desk.adopt")}
+                action={planUnitsAction}
+                input={{ itemIds: [itemId], unit: proposal.unit }}
+                done={t("saved")}
+              />
+            }
           >
-            {t("desk.proposed", { unit: proposal.unit, year: String(proposal.because.year), title: proposal.because.title })}
+            {t("desk.proposed", {
+              unit: proposal.unit,
+              year: String(proposal.because.year),
+              title: proposal.because.title,
+            })}
           </Callout>
         ) : null}
       </div>
@@ -120,7 +147,11 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
             {earlier.map((text) => (
               <details key={text.version} className="border-line border-t py-2">
                 <summary className="text-blue text-sm">
-                  {t("text.earlier", { version: text.version, time: stampOf(text.at, choices.zone), name: text.byName })}
+                  {t("text.earlier", {
+                    version: text.version,
+                    time: stampOf(text.at, choices.zone),
+                    name: text.byName,
+                  })}
                 </summary>
                 <p className="my-2 font-semibold">{text.title}</p>
                 <TextParts kind={item.kind} text={text} words={words} />
@@ -140,7 +171,7 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
             <Facts found={found} words={words} />
           </Panel>
           <Panel padded title={t("similar.title")}>
-            <SimilarLines lines={similar.map((other) => similarLineOf(other, words))} />
+            <SimilarLines lines={similar.ok ? similar.value : []} />
           </Panel>
         </div>
       </div>

@@ -1,8 +1,8 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
-import { clock } from "@/lib/platform/clock"
-import { route } from "@/lib/platform/route"
 import { ITEM_DOOR, openItemAddress, takeItemForm } from "@/app/p/[link]/suggestions/forms"
 import { readerOfStandingLink } from "@/app/p/[link]/suggestions/reader"
+import { clock } from "@/lib/platform/clock"
+import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string; itemId: string }> }
 
