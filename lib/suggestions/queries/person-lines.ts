@@ -10,7 +10,7 @@ const found = z.array(
     deadline: z.number().nullable(),
     toSign: z.number(),
     sentBack: z.number(),
-    own: z.number(),
+    items: z.number(),
   }),
 )
 
@@ -22,7 +22,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
         AND coalesce(intake."closesAt" >= ${now}::timestamptz, true)), false) AS "isOpen",
       ${inMinutes(Prisma.sql`min(intake."motionDeadline") FILTER (WHERE intake."motionDeadline" >= ${now}::timestamptz)`)} AS deadline
     FROM "SuggestionIntake" intake WHERE intake."eventId" = e.id OR intake."bodyId" = e."bodyId") intakes, LATERAL (
-    SELECT count(*)::int AS own,
+    SELECT count(*)::int AS items,
       count(*) FILTER (WHERE signer.position = 0 AND item.state = 'sentBack')::int AS "sentBack",
       count(*) FILTER (WHERE signer.position > 0 AND signer.answer = 'invited' AND item.state NOT IN ('withdrawn', 'handedOver')
         AND CASE item.kind WHEN 'motion' THEN coalesce(intake."motionDeadline" >= ${now}::timestamptz, true)
@@ -33,7 +33,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   WHERE intakes.intakes > 0 OR e.id = ${OFFICE_ID}`
 
 export const lines: PersonLines["lines"] = (given) =>
-  found.parse(given).flatMap(({ isOpen, deadline, toSign, sentBack, own }) => {
+  found.parse(given).flatMap(({ isOpen, deadline, toSign, sentBack, items }) => {
     const line = (
       key: string,
       urgency: PersonLine["urgency"],
@@ -51,6 +51,6 @@ export const lines: PersonLines["lines"] = (given) =>
     return [
       toSign > 0 && line("toSign", "late", { count: toSign }),
       sentBack > 0 && line("sentBack", "late", { count: sentBack }),
-      (isOpen || own > 0) && entry,
+      (isOpen || items > 0) && entry,
     ].filter((shown) => shown !== false)
   })
