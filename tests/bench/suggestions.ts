@@ -24,17 +24,35 @@ const DEPUTIES = 300
 function otherTexts(): () => ItemText {
   const random = randomOf(33)
   const segmenter = new Intl.Segmenter("zh", { granularity: "word" })
-  const wordsOf = (texts: readonly string[]): string[] => texts.flatMap((text) => Array.from(segmenter.segment(text), ({ segment }) => segment))
-  const inTitles = wordsOf([...MATTERS.map(({ topic }) => topic), ...ASKED_AGAIN.map(({ title }) => title.slice(2, -3))])
-  const inTexts = wordsOf([...MATTERS.map(({ grounds, plan }) => grounds + plan), ...ASKED_AGAIN.map(({ grounds }) => grounds)])
-  const drawn = (words: readonly string[], count: number): string => Array.from({ length: count }, () => words[random(words.length)]).join("")
-  return () => ({ title: `关于${drawn(inTitles, 4)}的建议`, cause: "", grounds: drawn(inTexts, 120), plan: drawn(inTexts, 60) })
+  const wordsOf = (texts: readonly string[]): string[] =>
+    texts.flatMap((text) => Array.from(segmenter.segment(text), ({ segment }) => segment))
+  const inTitles = wordsOf([
+    ...MATTERS.map(({ topic }) => topic),
+    ...ASKED_AGAIN.map(({ title }) => title.slice(2, -3)),
+  ])
+  const inTexts = wordsOf([
+    ...MATTERS.map(({ grounds, plan }) => grounds + plan),
+    ...ASKED_AGAIN.map(({ grounds }) => grounds),
+  ])
+  const drawn = (words: readonly string[], count: number): string =>
+    Array.from({ length: count }, () => words[random(words.length)]).join("")
+  return () => ({
+    title: `关于${drawn(inTitles, 4)}的建议`,
+    cause: "",
+    grounds: drawn(inTexts, 120),
+    plan: drawn(inTexts, 60),
+  })
 }
 
 async function enterTexts(year: number, texts: readonly ItemText[]): Promise<string[]> {
   const intakeId = await ledgerIntake(db(), { title: `${year}年`, year })
   const common = { intakeId, isOpen: true, handedInAt: new Date(`${year}-01-10`), handedOverOn: "", units: [] }
-  const items = texts.map((text, at) => ({ ...common, text, number: String(at + 1), signers: [{ personId: null, name: "代表" }] }))
+  const items = texts.map((text, at) => ({
+    ...common,
+    text,
+    number: String(at + 1),
+    signers: [{ personId: null, name: "代表" }],
+  }))
   return (await enterItems(db(), "bench", items)).map(({ id }) => id)
 }
 
@@ -43,7 +61,8 @@ async function similarItems(actor: UserActor, author: LinkedAuthor): Promise<Ben
   const words = { t: wordsFor("zh-CN", "suggestions"), locale: "zh-CN" } as const
   const next = otherTexts()
   // The right items are the newest, which a search that stops early reaches last.
-  for (let year = 2006; year < 2026; year++) await enterTexts(year, Array.from({ length: (ITEMS - matters.length) / 20 }, next))
+  for (let year = 2006; year < 2026; year++)
+    await enterTexts(year, Array.from({ length: (ITEMS - matters.length) / 20 }, next))
   const rightIds = await enterTexts(2026, matters)
   await db().$executeRaw`ANALYZE`
   const times: Record<"short" | "long" | "desk", number[]> = { short: [], long: [], desk: [] }
@@ -92,27 +111,56 @@ async function lastMinute(intakeId: string, authors: readonly LinkedAuthor[], cl
   const misjudged = forms.filter(({ arrived, ask }, at) => {
     const isInTime = arrived <= closesAt
     const time = stored.find(({ id }) => id === ask.itemId)?.handedInAt?.getTime()
-    return answers[at] !== isInTime || answers[at + forms.length] !== isInTime || time !== (isInTime ? arrived.getTime() : undefined)
+    return (
+      answers[at] !== isInTime ||
+      answers[at + forms.length] !== isInTime ||
+      time !== (isInTime ? arrived.getTime() : undefined)
+    )
   })
   const name = `${DEPUTIES} deputies in the last minute and ${forms.length - DEPUTIES} after it, each sending twice`
   return [
     ms(`${name}: all answered`, took, 60_000, "through the stores"),
-    { name: `${name}: lost, doubled or misjudged`, value: Math.abs(stored.length - forms.length) + misjudged.length, unit: "items", limit: 0 },
+    {
+      name: `${name}: lost, doubled or misjudged`,
+      value: Math.abs(stored.length - forms.length) + misjudged.length,
+      unit: "items",
+      limit: 0,
+    },
   ]
 }
 
 export async function bench(): Promise<BenchLine[]> {
   const { made } = await prepared(async (administrator) => {
     const title = "第二次会议"
-    const { id: eventId } = await db().event.create({ data: { title, shortTitle: title, startsOn: "2027-01-13", endsOn: "2027-01-15" } })
+    const { id: eventId } = await db().event.create({
+      data: { title, shortTitle: title, startsOn: "2027-01-13", endsOn: "2027-01-15" },
+    })
     await manyDeputies(eventId, { people: DEPUTIES + DEPUTIES / 10 })
     const places = await db().participation.findMany({ include: { person: true } })
-    const authors = places.map(({ id, personId, person }): LinkedAuthor => ({ kind: "delegate", eventId, participationId: id, personId, name: person.name }))
-    const ask = { intakeId: newId(), title, year: 2027, source: `event:${eventId}`, signersNeeded: 10, closesAt: "2027-01-14T12:00" }
+    const authors = places.map(
+      ({ id, personId, person }): LinkedAuthor => ({
+        kind: "delegate",
+        eventId,
+        participationId: id,
+        personId,
+        name: person.name,
+      }),
+    )
+    const ask = {
+      intakeId: newId(),
+      title,
+      year: 2027,
+      source: `event:${eventId}`,
+      signersNeeded: 10,
+      closesAt: "2027-01-14T12:00",
+    }
     await saveIntake(administrator, intakeAsk.parse(ask), new Date("2027-01-13"))
     const [first] = authors
     if (!first) throw new Error("The session has no deputies.")
-    return [...(await similarItems(administrator, first)), ...(await lastMinute(ask.intakeId, authors, new Date("2027-01-14T04:00:00Z")))]
+    return [
+      ...(await similarItems(administrator, first)),
+      ...(await lastMinute(ask.intakeId, authors, new Date("2027-01-14T04:00:00Z"))),
+    ]
   })
   return made
 }

@@ -8,5 +8,7 @@ const row = (cells: readonly string[]): string =>
 export function wordFile(blocks: readonly (string | readonly string[])[]): Buffer {
   const body = blocks.map((block) => (typeof block === "string" ? paragraph(block) : row(block))).join("")
   const namespace = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
-  return writeZip([{ name: "word/document.xml", text: `<w:document xmlns:w="${namespace}"><w:body>${body}</w:body></w:document>` }])
+  return writeZip([
+    { name: "word/document.xml", text: `<w:document xmlns:w="${namespace}"><w:body>${body}</w:body></w:document>` },
+  ])
 }

@@ -40,18 +40,36 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   await sendDialog(desk, { signersNeeded: 3, motionDeadline: "2098-01-14T12:00" })
 
   await follow(desk, "代录")
-  const file = wordFile(["代表建议纸", ["领衔代表", lead.name], ROAD, "通村公路只有三米五宽，会车困难。", "建议：加宽路面，增设错车道。"])
-  await desk.getByLabel("从 Word 文件导入").setInputFiles({ name: "建议.docx", mimeType: "application/octet-stream", buffer: file })
+  const file = wordFile([
+    "代表建议纸",
+    ["领衔代表", lead.name],
+    ROAD,
+    "通村公路只有三米五宽，会车困难。",
+    "建议：加宽路面，增设错车道。",
+  ])
+  await desk
+    .getByLabel("从 Word 文件导入")
+    .setInputFiles({ name: "建议.docx", mimeType: "application/octet-stream", buffer: file })
   await expect.poll(() => desk.getByLabel("标题").inputValue()).toBe(ROAD)
   await lookAt(desk, "suggestions-entry")
   await pressButton(desk, /^保存$/)
   await seeText(desk, `刚才录入：${ROAD}`)
   await desk.getByLabel("类型").selectOption("motion")
-  const motion = { 领衔代表: lead.name, 标题: MOTION, 案由: "水质下降。", 案据: "污水直排。", 方案: "截污。", 纸质签名的附议代表: `${second.name}、${third.name}` }
+  const motion = {
+    领衔代表: lead.name,
+    标题: MOTION,
+    案由: "水质下降。",
+    案据: "污水直排。",
+    方案: "截污。",
+    纸质签名的附议代表: `${second.name}、${third.name}`,
+  }
   for (const [label, value] of Object.entries(motion)) await desk.getByLabel(label).fill(value)
   await pressButton(desk, /^保存$/)
   await seeText(desk, `刚才录入：${MOTION}`)
-  await rows(`insert into "MandateChange" (id, "participationId", cause, at, basis) values ('resigned', $1, 'resigned', '2020-01-01', '')`, [third.id])
+  await rows(
+    `insert into "MandateChange" (id, "participationId", cause, at, basis) values ('resigned', $1, 'resigned', '2020-01-01', '')`,
+    [third.id],
+  )
   await follow(desk, "返回列表")
   await seeText(desk, `${third.name}的代表资格已终止`)
   await desk.getByLabel(`选择${ROAD}`).press("Space")
@@ -130,7 +148,11 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   const followed = await rows<{ title: string; name: string }>(
     `select title, name from "FollowUpItem" join "Unit" unit on unit.id = "unitId" where "sourceKind" = 'suggestion' order by number`,
   )
-  expect(followed.map(({ title, name }) => `${title} ${name}`)).toEqual([`${ROAD} 县交通局`, `${MOTION} 县人民政府`, `${AGAIN} 县交通局`])
+  expect(followed.map(({ title, name }) => `${title} ${name}`)).toEqual([
+    `${ROAD} 县交通局`,
+    `${MOTION} 县人民政府`,
+    `${AGAIN} 县交通局`,
+  ])
   expect(await readPaper(desk, "审查报告", "suggestions-report")).toContain("作为议案处理的0件，转为建议办理的1件")
   expect(await readPaper(desk, "议案建议目录", "suggestions-catalogue")).toContain("建议（3件）")
   expect(await readPaper(desk, "全部建议纸", "suggestions-sheets")).toContain("加宽河口至南坪段路面")

@@ -27,7 +27,14 @@ it("staff enter a paper once and correct it; a change of content costs the signa
   const session = await sessionWithIntake("a")
   const { organiser, intakeId, deputy } = session
   const nameOf = (at: number): string => deputy(at).name
-  const paper = { ...TEXT, itemId: newId(), intakeId, kind: "motion", lead: nameOf(0), signers: `${nameOf(1)} ${nameOf(0)}` }
+  const paper = {
+    ...TEXT,
+    itemId: newId(),
+    intakeId,
+    kind: "motion",
+    lead: nameOf(0),
+    signers: `${nameOf(1)} ${nameOf(0)}`,
+  }
   const save = (fields: object) => saveAtDesk(organiser, deskItemAsk.parse({ ...paper, ...fields }), LATE)
   expect(await save({ signers: "无此人" })).toMatchObject({ refusal: { code: "signer_not_listed", input: "signers" } })
   accepted(await save({}))
@@ -35,17 +42,29 @@ it("staff enter a paper once and correct it; a change of content costs the signa
   expect(codeOf(await save({ itemId: newId() }))).toBe("suggestion_sent_twice")
   const check = () => acceptItems(organiser, { itemIds: [paper.itemId], subject: "" }, LATE)
   expect(codeOf(await check())).toBe("motion_was_late")
-  const lines = await waiting({ actor: organiser, now: LATE, locale: "zh-CN", zone: "Asia/Shanghai", personId: null, events: new Map() })
+  const lines = await waiting({
+    actor: organiser,
+    now: LATE,
+    locale: "zh-CN",
+    zone: "Asia/Shanghai",
+    personId: null,
+    events: new Map(),
+  })
   expect(lines.map(({ code }) => code)).toEqual(["motion_short", "suggestions_to_check"])
   accepted(await save({ receivedAt: "2027-01-14T11:00" }))
   expect(codeOf(await check())).toBe("motion_falls_short")
   accepted(await save({ signers: `${nameOf(1)}、${nameOf(2)}` }))
   accepted(await check())
-  expect(await itemOf(paper.itemId)).toMatchObject({ number: "1", version: 1, signers: [0, 1, 2].map((at) => ({ name: nameOf(at) })) })
+  expect(await itemOf(paper.itemId)).toMatchObject({
+    number: "1",
+    version: 1,
+    signers: [0, 1, 2].map((at) => ({ name: nameOf(at) })),
+  })
 
   const itemId = await handedIn(session, [3, 4])
   const own = { itemId, kind: "suggestion", lead: nameOf(3), signers: "" }
-  const answers = async () => (await itemOf(itemId)).signers.map(({ answer, signedVersion }) => `${answer} ${signedVersion}`)
+  const answers = async () =>
+    (await itemOf(itemId)).signers.map(({ answer, signedVersion }) => `${answer} ${signedVersion}`)
   accepted(await save({ ...own, plan: "重新铺设！", seen: textMark(TEXT), wordingOnly: true }))
   expect(await answers()).toEqual(["signed 1", "signed 1"])
   accepted(await save({ ...own, plan: "改线。", seen: textMark((await itemOf(itemId)).text) }))
@@ -57,50 +76,95 @@ it("staff enter a paper once and correct it; a change of content costs the signa
 it("items are sent back, numbered, merged and handed over once, each unit with a follow-up item, and that can be taken back", async () => {
   const session = await sessionWithIntake("b")
   const { organiser, deputy } = session
-  const ids = [await handedIn(session, [0]), await handedIn(session, [1]), await handedIn(session, [2], { title: "关于建桥的建议" })]
+  const ids = [
+    await handedIn(session, [0]),
+    await handedIn(session, [1]),
+    await handedIn(session, [2], { title: "关于建桥的建议" }),
+  ]
   const [first = "", second = "", third = ""] = ids
   accepted(await sendBackItems(organiser, { itemIds: [third], reason: "请写明地点" }, EARLY))
-  accepted(await saveOwnDraft(deputy(2), draftOf(session, { itemId: third, title: "关于在南坪建桥的建议", seen: textMark((await itemOf(third)).text) }), EARLY))
+  accepted(
+    await saveOwnDraft(
+      deputy(2),
+      draftOf(session, { itemId: third, title: "关于在南坪建桥的建议", seen: textMark((await itemOf(third)).text) }),
+      EARLY,
+    ),
+  )
   expect(codeOf(await checkAgain(organiser, { itemIds: [third] }, EARLY))).toBe("suggestion_being_rewritten")
   accepted(await step(deputy(2), third, "handIn", LATE))
   const check = () => acceptItems(organiser, { itemIds: ids, subject: "工业交通" }, LATE)
   expect((await Promise.all([check(), check()])).map(accepted).sort()).toEqual([0, 3])
   expect((await Promise.all(ids.map(itemOf))).map(({ number }) => number)).toEqual(["1", "2", "3"])
-  expect(codeOf(await renumberItem(organiser, { itemId: first, number: "第０２号" }, LATE))).toBe("suggestion_number_taken")
+  expect(codeOf(await renumberItem(organiser, { itemId: first, number: "第０２号" }, LATE))).toBe(
+    "suggestion_number_taken",
+  )
   accepted(await mergeItems(organiser, { itemIds: [first, second], intoId: first }, LATE))
 
-  const plan = (fields: object) => planUnits(organiser, planAsk.parse({ itemIds: [second], mode: "lead", unit: "交通局", others: ["财政局"], ...fields }), LATE)
+  const plan = (fields: object) =>
+    planUnits(
+      organiser,
+      planAsk.parse({ itemIds: [second], mode: "lead", unit: "交通局", others: ["财政局"], ...fields }),
+      LATE,
+    )
   expect(await plan({})).toMatchObject({ refusal: { code: "handling_unit_unknown", names: ["交通局", "财政局"] } })
   accepted(await plan({ addsUnits: true }))
-  const hand = (fields: object) => handOver(organiser, handOverAsk.parse({ itemIds: ids, day: "2027-01-14", supervisorId: organiser.id, ...fields }), LATE)
+  const hand = (fields: object) =>
+    handOver(
+      organiser,
+      handOverAsk.parse({ itemIds: ids, day: "2027-01-14", supervisorId: organiser.id, ...fields }),
+      LATE,
+    )
   expect(await hand({})).toMatchObject({ refusal: { code: "suggestion_without_unit", count: 1 } })
   expect(codeOf(await hand({ day: "2027-01-15" }))).toBe("hand_over_day_wrong")
   accepted(await plan({ itemIds: [third], mode: "separately" }))
   expect((await Promise.all([hand({}), hand({})])).map(accepted).sort()).toEqual([0, 3])
   const followed = async () =>
-    (await db().followUpItem.findMany({ include: { unit: true }, orderBy: { number: "asc" } })).map(({ unit, due, state }) => `${unit.name} ${due.slice(0, 7)} ${state}`)
+    (await db().followUpItem.findMany({ include: { unit: true }, orderBy: { number: "asc" } })).map(
+      ({ unit, due, state }) => `${unit.name} ${due.slice(0, 7)} ${state}`,
+    )
   const led = ["交通局 2027-04 assigned", "财政局 2027-02 assigned"]
   expect(await followed()).toEqual([...led, ...led, "交通局 2027-04 assigned", "财政局 2027-04 assigned"])
 
   accepted(await step(deputy(2), third, "withdraw", LATE))
   accepted(await takeBackHandOver(organiser, { itemIds: [second], reason: "单位有误" }, LATE))
   expect((await followed()).filter((line) => !line.endsWith("withdrawn"))).toEqual([])
-  expect(await itemOf(first)).toMatchObject({ state: "accepted", units: [{ name: "交通局", part: "lead" }, { name: "财政局" }] })
+  expect(await itemOf(first)).toMatchObject({
+    state: "accepted",
+    units: [{ name: "交通局", part: "lead" }, { name: "财政局" }],
+  })
   expect(accepted(await hand({ itemIds: [first] }))).toBe(2)
 })
 
 it("a unit is proposed from a similar item of an earlier time, also from a restored back-up", async () => {
   const session = await sessionWithIntake("c")
   const { organiser } = session
-  const earlier = await handedIn(session, [0], { title: "关于维修灌溉渠道的建议", cause: "", grounds: "渠道渗漏，稻田缺水。", plan: "衬砌干渠。" })
+  const earlier = await handedIn(session, [0], {
+    title: "关于维修灌溉渠道的建议",
+    cause: "",
+    grounds: "渠道渗漏，稻田缺水。",
+    plan: "衬砌干渠。",
+  })
   accepted(await acceptItems(organiser, { itemIds: [earlier], subject: "" }, EARLY))
   const ask = { itemIds: [earlier], unit: "水利局", addsUnits: true, day: "2027-01-13", supervisorId: organiser.id }
   accepted(await handOver(organiser, handOverAsk.parse(ask), EARLY))
   const itemIds = [
-    await handedIn(session, [1], { title: "请疏通南坪村的渠道", cause: "", grounds: "插秧时灌溉不上。", plan: "清淤。" }),
-    await handedIn(session, [2], { title: "关于增设图书馆的建议", cause: "", grounds: "无处借书。", plan: "新建分馆。" }),
+    await handedIn(session, [1], {
+      title: "请疏通南坪村的渠道",
+      cause: "",
+      grounds: "插秧时灌溉不上。",
+      plan: "清淤。",
+    }),
+    await handedIn(session, [2], {
+      title: "关于增设图书馆的建议",
+      cause: "",
+      grounds: "无处借书。",
+      plan: "新建分馆。",
+    }),
   ]
-  const expected = [{ unit: "水利局", because: { id: earlier } }, { unit: "", because: null }]
+  const expected = [
+    { unit: "水利局", because: { id: earlier } },
+    { unit: "", because: null },
+  ]
   expect(accepted(await unitProposals(organiser, { itemIds }))).toMatchObject(expected)
 
   const source = process.env.DATABASE_URL ?? ""

@@ -27,13 +27,26 @@ export type Session = {
 /** A session with an intake whose motions need three signers. `tag` tells several apart. */
 export async function sessionWithIntake(tag: string, people = 6): Promise<Session> {
   const title = `第${tag}次会议`
-  const { id: eventId } = await db().event.create({ data: { title, shortTitle: title, startsOn: "2027-01-13", endsOn: "2027-01-15" } })
+  const { id: eventId } = await db().event.create({
+    data: { title, shortTitle: title, startsOn: "2027-01-13", endsOn: "2027-01-15" },
+  })
   await manyDeputies(eventId, { people, delegations: 2, tag })
   const organiser = await makeUser(`organiser${tag}`, "ORGANISER", { eventId })
   await db().suggestionDesk.updateMany({ data: { userIds: { push: organiser.id } } })
-  const ask = { intakeId: newId(), title, year: 2027, source: `event:${eventId}`, signersNeeded: 3, motionDeadline: "2027-01-14T12:00" }
+  const ask = {
+    intakeId: newId(),
+    title,
+    year: 2027,
+    source: `event:${eventId}`,
+    signersNeeded: 3,
+    motionDeadline: "2027-01-14T12:00",
+  }
   const { intakeId } = accepted(await saveIntake(organiser, intakeAsk.parse(ask), EARLY))
-  const places = await db().participation.findMany({ where: { eventId }, include: { person: true }, orderBy: { listNumber: "asc" } })
+  const places = await db().participation.findMany({
+    where: { eventId },
+    include: { person: true },
+    orderBy: { listNumber: "asc" },
+  })
   const deputy = (at: number): LinkedAuthor => {
     const place = places[at]
     if (!place) throw new Error(`no deputy ${at}`)
@@ -58,7 +71,11 @@ export const step = async (author: LinkedAuthor, itemId: string, name: OwnStep, 
   takeOwnStep(author, { itemId, step: name, seen: textMark((await itemOf(itemId)).text), reason: "" }, now)
 
 /** The first of the deputies writes, the others sign, and it is handed in. Returns its id. */
-export async function handedIn(session: Session, [lead = 0, ...others]: number[], fields: object = {}): Promise<string> {
+export async function handedIn(
+  session: Session,
+  [lead = 0, ...others]: number[],
+  fields: object = {},
+): Promise<string> {
   const ask = draftOf(session, { invited: others.map((at) => session.deputy(at).personId), ...fields })
   accepted(await saveOwnDraft(session.deputy(lead), ask, EARLY))
   for (const at of others) accepted(await step(session.deputy(at), ask.itemId, "sign"))
