@@ -44,7 +44,7 @@ const config = {
     // The framework compresses what a route handler returns only when its type is named here.
     { source: "/p/:link", headers: [{ key: "Content-Type", value: "text/html; charset=utf-8" }] },
     // A personal link (or a door's) must not get into search engines.
-    ...["/p/:path*", "/s/:path*", "/door/:path*"].map((source) => ({
+    ...["/p/:path*", "/s/:path*", "/n/:path*", "/door/:path*", "/screen/:path*"].map((source) => ({
       source,
       headers: [{ key: "X-Robots-Tag", value: "noindex, nofollow" }],
     })),

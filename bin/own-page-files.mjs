@@ -12,6 +12,8 @@ import postcss from "postcss"
 /** Where the page's classes are used, seen from app/globals.css. */
 const SOURCES = [
   "./p",
+  "./n",
+  "./screen",
   "../components/itinerary",
   "../components/ui/badge.tsx",
   "../components/ui/panel.tsx",

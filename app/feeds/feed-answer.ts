@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { kindLabels } from "@/lib/meetings/queries/kind-labels"
 import { wordsFor } from "@/lib/platform/messages"
 
-const matches = (asked: string | null, tag: string): boolean =>
+export const hasTag = (asked: string | null, tag: string): boolean =>
   (asked ?? "").split(",").some((candidate) => candidate.trim().replace(/^W\//, "") === tag || candidate.trim() === "*")
 
 /** A calendar as an answer: 304 when nothing has changed, 404 when there is none. */
@@ -22,6 +22,6 @@ export async function feedAnswer(request: Request, feed: Feed | null): Promise<R
   })
   const tag = `"${createHash("sha256").update(text).digest("base64url")}"`
   const headers = { ETag: tag, "Cache-Control": "private, no-cache", "X-Robots-Tag": "noindex" }
-  if (matches(request.headers.get("if-none-match"), tag)) return new Response(null, { status: 304, headers })
+  if (hasTag(request.headers.get("if-none-match"), tag)) return new Response(null, { status: 304, headers })
   return new Response(text, { headers: { ...headers, "Content-Type": "text/calendar; charset=utf-8" } })
 }

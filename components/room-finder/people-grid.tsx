@@ -27,14 +27,14 @@ export function PeopleGrid({ finder, day, words }: { finder: Finder; day: Finder
                 id: `${busy.id}${busy.from}`,
                 from: busy.from,
                 to: busy.to,
-                title: busy.meeting?.title ?? busy.outsideTitle ?? "",
+                title: words.slot(busy),
               },
             ]
           : [],
       ),
     }))
     return rows.filter((row) => row.taken.length > 0).sort((a, b) => b.people.length - a.people.length)
-  }, [finder, slots, from, to])
+  }, [finder, slots, from, to, words])
   const free =
     finder.classes.reduce((sum, peopleClass) => sum + peopleClass.people.length, 0) -
     lines.reduce((sum, row) => sum + row.people.length, 0)

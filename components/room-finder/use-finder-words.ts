@@ -4,10 +4,10 @@ import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
 import type { AgainstReason, ForReason, TimeReason } from "@/lib/conflicts/rules/finder/reasons"
 import { advantageSentence, drawbackSentence, timeSentence } from "@/lib/conflicts/rules/finder/words"
-import type { Prepared } from "@/lib/conflicts/rules/prepare"
+import type { Prepared, Slot } from "@/lib/conflicts/rules/prepare"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
-import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
+import { type Sentence, sentenceText, sourceLabel } from "@/lib/kernel/sentence"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { roomTitle } from "@/lib/venues/rules/room-title"
 
@@ -15,6 +15,8 @@ export type FinderWords = {
   speaksFor: (reason: ForReason) => string
   against: (reason: AgainstReason) => string
   time: (reason: TimeReason) => string
+  /** What takes somebody's time; "" when that is withheld. */
+  slot: (slot: Slot) => string
   /** "08:30" in the plan's zone. */
   clock: (minutes: number) => string
   /** "1月12日 周二". */
@@ -35,6 +37,10 @@ export function useFinderWords(prepared: Prepared): FinderWords {
       speaksFor: (reason) => say(advantageSentence(reason, prepared)),
       against: (reason) => say(drawbackSentence(reason, prepared)),
       time: (reason) => say(timeSentence(reason, prepared)),
+      slot: ({ meeting, outsideTitle, asOf }) => {
+        const title = meeting?.title ?? outsideTitle ?? ""
+        return asOf === undefined ? title : sourceLabel({ source: title, asOf }, t("asOf"), zone, locale)
+      },
       clock: (minutes) => timeOf(fromMinutes(minutes), zone),
       day: (minutes) => dayLabel(fromMinutes(minutes), zone, locale),
       roomName: (roomId) => {

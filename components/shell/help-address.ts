@@ -33,6 +33,8 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/suggestions/**": "suggestions",
   "/duty/**": "duty",
   "/admin/audit/**": "undo",
+  "/neighbours/**": "neighbours",
+  "/admin/screens": "screens",
   "/admin/webhooks/**": "webhooks",
   "/admin/**": "settings",
   "/my-account": "settings",

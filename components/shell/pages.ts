@@ -1,3 +1,4 @@
+import { mayBook } from "@/lib/bookings/policy"
 import { mayEditArea } from "@/lib/events/policy"
 import type { Area, Membership } from "@/lib/events/schema"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
@@ -88,6 +89,8 @@ type OfficeEntry = {
   path: string
   /** Not for door staff. */
   office?: true
+  /** Only for those who may book a room. */
+  plans?: true
   administrators?: true
   /** Who has the page where the administration is divided among three. */
   officer?: Officer | "all"
@@ -101,6 +104,7 @@ export const OFFICE_PAGES = {
   myTasks: { entry: "today", path: "/my-tasks", office: true },
   meetings: { entry: "meetings", path: "/meetings" },
   events: { entry: "meetings", path: "/events" },
+  neighbours: { entry: "meetings", path: "/neighbours", plans: true },
   rooms: { entry: "rooms", path: "/rooms", officer: "SYSTEM_ADMINISTRATOR" },
   venues: { entry: "rooms", path: "/venues" },
   directory: { entry: "directory", path: "/directory", office: true },
@@ -123,6 +127,8 @@ export const OFFICE_PAGES = {
   officeSettings: { ...ADMINISTERED, path: "/rooms/settings", officer: "SYSTEM_ADMINISTRATOR" },
   accounts: { ...ADMINISTERED, path: "/admin/accounts", officer: "SYSTEM_ADMINISTRATOR" },
   channels: { ...ADMINISTERED, path: "/admin/channels", officer: "SYSTEM_ADMINISTRATOR" },
+  neighbourSettings: { ...ADMINISTERED, path: "/neighbours/settings" },
+  screens: { ...ADMINISTERED, path: "/admin/screens", officer: "SYSTEM_ADMINISTRATOR" },
   webhooks: { ...ADMINISTERED, path: "/admin/webhooks", officer: "SYSTEM_ADMINISTRATOR" },
   signInRules: { ...ADMINISTERED, path: "/admin/sign-in", officer: "SECURITY_ADMINISTRATOR" },
   audit: { ...ADMINISTERED, path: "/admin/audit", officer: "AUDITOR" },
@@ -148,6 +154,7 @@ export const officePagesOf = (actor: UserActor): OfficePage[] =>
     const page: OfficeEntry = OFFICE_PAGES[key]
     if (isOfficer(actor.role)) return page.officer === actor.role || page.officer === "all"
     if (page.administrators) return actor.role === "ADMINISTRATOR"
+    if (page.plans) return mayBook(actor)
     return !page.office || actor.role !== "DOOR"
   })
 

@@ -47,6 +47,8 @@ export type OutsideHold = {
   tentative?: boolean
   /** The id of the meeting to or from which it takes the person. It never conflicts with that meeting. */
   serves?: string
+  /** For a time that another office has told us of: when that was true. `title` names the office. */
+  asOf?: number
 }
 
 /**

@@ -42,6 +42,8 @@ export const MANUAL_PAGES = [
   "settings",
   "webhooks",
   "tokens",
+  "neighbours",
+  "screens",
 ] as const
 export type ManualPage = (typeof MANUAL_PAGES)[number]
 

@@ -2,7 +2,7 @@ import type { MessageKey, Namespace, Translator } from "next-intl"
 import { fromMinutes } from "./interval"
 import { listed } from "./listed"
 import type { Locale } from "./locale"
-import { dayLabel, spanLabel, timeOf, type Zone } from "./zoned"
+import { dayLabel, momentLabel, spanLabel, timeOf, type Zone } from "./zoned"
 
 /** A list that each language joins in its own way. */
 export type ListValue = { readonly list: readonly string[] }
@@ -29,6 +29,8 @@ export type SentenceValue =
   | { readonly from: number; readonly to: number }
   /** Another key of the same messages, inserted as a word. */
   | { readonly word: string }
+  /** A source of data with its age. The word between the two is the key `asOf` of the same messages. */
+  | { readonly source: string; readonly asOf: number }
 
 /** A sentence as data: a message key and its values. Rules return this instead of prose. */
 export type Sentence = { readonly key: string; readonly values: Readonly<Record<string, SentenceValue>> }
@@ -51,10 +53,19 @@ export const messageWith = <N extends Namespace>(t: Translator<N>, key: MessageK
 /** How a language formats the values of sentences. `word` returns the text of another key. */
 type Wording = { readonly locale: Locale; readonly zone: Zone; readonly word: (key: string) => string }
 
+/** "县政府办 · 数据截至 2027年1月12日 09:30" */
+export const sourceLabel = (
+  { source, asOf }: { source: string; asOf: number },
+  word: string,
+  zone: Zone,
+  locale: Locale,
+): string => `${source} · ${word} ${momentLabel(fromMinutes(asOf), zone, locale)}`
+
 function written(value: SentenceValue, { locale, zone, word }: Wording): string | number {
   if (typeof value !== "object") return value
   if ("list" in value) return listed(value.list, locale)
   if ("word" in value) return word(value.word)
+  if ("asOf" in value) return sourceLabel(value, word("asOf"), zone, locale)
   if ("day" in value) return dayLabel(fromMinutes(value.day), zone, locale)
   if ("time" in value) return timeOf(fromMinutes(value.time), zone)
   if ("dayAndTime" in value) {

@@ -7,6 +7,9 @@ export const AS_PUBLISHED = "PUBLISHED"
 /** The `cause` of what a car's trip holds. The `role` of a rider's hold is the id of the meeting that the ride serves, if any. */
 export const TRIP = "TRIP"
 
+/** The `cause` of a person's time that another office has. `title` names that office, and `createdAt` says when it was true. */
+export const NEIGHBOUR = "NEIGHBOUR"
+
 /**
  * Why a room cannot be held: who has it, from when until when (set-up and clear-away included), or that the holder is
  * unknown.

@@ -33,12 +33,17 @@ const clean = (text: string): string => text.replace(/[\p{Cc}\ufffe\uffff]/gu, (
 /** A TEXT value (RFC 5545 §3.3.11). The library escapes those of entries, but not the name of the calendar. */
 const escaped = (text: string): string => text.replace(/[\\;,]/g, (sign) => `\\${sign}`).replace(/\n/g, "\\n")
 
-/** Writes a calendar (RFC 5545, 7986) with a name and a refresh interval. Times are in UTC. */
-export function writeIcs(name: string, entries: readonly IcsEntry[]): string {
+/** Writes a calendar (RFC 5545, 7986) with a name and a refresh interval. Times are in UTC. `own`: its X- properties. */
+export function writeIcs(
+  name: string,
+  entries: readonly IcsEntry[],
+  own: Readonly<Record<string, string>> = {},
+): string {
   const calendar = new ICalCalendar({
     prodId: { company: "huiwu", product: "huiwu" },
     name: escaped(clean(name)),
     ttl: REFRESH_SECONDS,
+    x: { ...own },
   })
   for (const entry of entries) addEntry(calendar, entry)
   return calendar.toString()

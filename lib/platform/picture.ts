@@ -61,3 +61,13 @@ export async function pngOf(svg: string): Promise<Buffer> {
     .png()
     .toBuffer()
 }
+
+export type Pixels = { readonly width: number; readonly height: number; readonly format: "png" | "jpg" }
+
+/** A page that Typst has drawn as SVG, as a picture of exactly this size. It has no transparency, which small devices cannot show. */
+export async function pixelsOf(svg: string, { width, height, format }: Pixels): Promise<Buffer> {
+  const { default: sharp } = await import("sharp")
+  const sized = svg.replace(/(<svg\b[^>]*?) width="[^"]*" height="[^"]*"/, `$1 width="${width}" height="${height}"`)
+  const picture = sharp(Buffer.from(sized)).flatten({ background: "#ffffff" })
+  return (format === "png" ? picture.png() : picture.jpeg({ quality: 92 })).toBuffer()
+}

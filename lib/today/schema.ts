@@ -15,6 +15,8 @@ export type CalendarEntry = Interval & {
   readonly personIds: readonly string[]
   /** The page of an entry that is neither a meeting nor a booking. */
   readonly href?: string
+  /** See `OfficeEntry`. */
+  readonly elsewhere?: true
 }
 
 /** What takes a leader's time. `title` is "" where the reader may not see it. */

@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { returnAsk, versionAsk } from "@/lib/itineraries/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
+import { currentLocale } from "@/lib/platform/i18n"
 import { previewMeeting } from "@/lib/small-meetings/queries/preview"
 import {
   addRoomAsk,
@@ -19,7 +20,9 @@ import { callOffMeeting, correctMeeting } from "@/lib/small-meetings/store/corre
 import { holdBookedMeeting, holdMeeting } from "@/lib/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/small-meetings/store/office"
 
-export const previewMeetingAction = timedAction("smallMeeting.preview", previewAsk, previewMeeting)
+export const previewMeetingAction = timedAction("smallMeeting.preview", previewAsk, async (actor, ask, now) =>
+  previewMeeting(actor, ask, now, await currentLocale()),
+)
 export const holdMeetingAction = timedAction("smallMeeting.hold", holdAsk, holdMeeting, refresh)
 export const holdBookedMeetingAction = timedAction("smallMeeting.fromBooking", bookingAsk, holdBookedMeeting, refresh)
 export const correctMeetingAction = timedAction("smallMeeting.correct", correctAsk, correctMeeting, refresh)

@@ -31,7 +31,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items] = await Promise.all([todayFor(actor, now), waitingFor(actor, now, locale)])
+  const [found, items] = await Promise.all([todayFor(actor, now, locale), waitingFor(actor, now, locale)])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
   const keepsDoors = actor.role === "DOOR"

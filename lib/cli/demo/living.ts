@@ -17,6 +17,7 @@ import { deputyRecords } from "./parts/deputy-records"
 import { directory } from "./parts/directory"
 import { lastSession } from "./parts/last-session"
 import { lodging } from "./parts/lodging"
+import { neighbours, screens } from "./parts/neighbours"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { projects } from "./parts/projects"
@@ -46,6 +47,8 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   suggestions,
   projects,
   deputyRecords,
+  neighbours,
+  screens,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

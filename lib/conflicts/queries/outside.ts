@@ -1,6 +1,6 @@
 import type { Occupancy } from "@/lib/generated/prisma/client"
 import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
-import { AS_PUBLISHED, TRIP } from "@/lib/ledger/schema"
+import { AS_PUBLISHED, NEIGHBOUR, TRIP } from "@/lib/ledger/schema"
 import { meetingPlansOf } from "@/lib/meetings/queries/plan"
 import { indexRoster } from "@/lib/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/people/queries/participants"
@@ -11,7 +11,7 @@ import type { RoomDto } from "@/lib/venues/schema"
 import { peopleAt } from "../rules/prepare"
 import type { OutsideHold } from "../schema"
 
-type HoldRow = Omit<Occupancy, "id" | "eventId" | "exclusive" | "note" | `created${string}`>
+type HoldRow = Omit<Occupancy, "id" | "eventId" | "exclusive" | "note" | `createdBy${string}`>
 
 type Asked = {
   eventId: string
@@ -27,7 +27,8 @@ type Asked = {
 async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Asked): Promise<OutsideHold[]> {
   // As two arrays: the client takes longer to prepare a list of thousands of ids than the database takes to answer.
   const rows = await tx.$queryRaw<HoldRow[]>`
-    SELECT "subjectKind", "subjectId", "from", "to", cause, "causeId", role, title, confidential, tentative, "venueId" FROM "Occupancy"
+    SELECT "subjectKind", "subjectId", "from", "to", cause, "causeId", role, title, confidential, tentative, "venueId", "createdAt"
+    FROM "Occupancy"
     WHERE "from" < ${fromMinutes(within.to)} AND "to" > ${fromMinutes(within.from)} AND NOT ("eventId" = ${eventId} AND cause = 'MEETING')
       AND ("subjectKind" = 'ROOM' AND "subjectId" = ANY(${rooms.map((room) => room.id)})
         OR "subjectKind" = 'PERSON' AND "subjectId" = ANY(${participants.map((person) => person.personId)}))
@@ -50,6 +51,7 @@ async function ledgerRows(tx: Tx, { eventId, within, rooms, participants }: Aske
       venueId: row.subjectKind === "PERSON" ? row.venueId : null,
       tentative: row.subjectKind === "PERSON" && row.tentative,
       ...(row.cause === TRIP && row.role !== "" && { serves: row.role }),
+      ...(row.cause === NEIGHBOUR && { asOf: toMinutes(row.createdAt) }),
     }
   })
 }

@@ -27,6 +27,7 @@ export type Slot = {
   tentative: boolean
   /** See `OutsideHold`. */
   serves?: string
+  asOf?: number
 }
 
 /** The plan, indexed for the rules: slots sorted by start, people by number. */
@@ -76,6 +77,7 @@ function outsideSlots(plan: ConflictPlan, roster: RosterIndex): Slot[] {
         optional: null,
         tentative,
         serves: hold.serves,
+        asOf: hold.asOf,
       }
       slots.set(key, { slot, people: [number] })
     }

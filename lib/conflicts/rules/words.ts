@@ -18,6 +18,8 @@ export const namesOf = (ids: readonly string[], prepared: Prepared): SentenceVal
 function titleOf(id: string | null, finding: Finding, prepared: Prepared): SentenceValue {
   if (id === null) return ""
   const title = prepared.meetings.get(id)?.title ?? finding.outsideTitle ?? ""
+  const asOf = prepared.meetings.has(id) ? undefined : prepared.plan.outside.find((hold) => hold.causeId === id)?.asOf
+  if (asOf !== undefined) return { source: title, asOf }
   const isWithheld = title === "" && finding.outsideTitle !== null
   return isWithheld ? { word: finding.kind === "room_taken" ? "withheld.room" : "withheld.person" } : title
 }

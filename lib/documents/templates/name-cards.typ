@@ -1,22 +1,11 @@
 #import "page.typ": *
-#let draw(data) = [
-#let head = data.head
-#let sheet-of = data.sheet
-#let mm(n) = n * 1mm
-#let ground = (fill: rgb(data.ground.fill), ink: rgb(data.ground.ink), soft: rgb(data.ground.soft))
-#let white-ground = data.ground.fill == "#ffffff"
-#set document(title: head.title, author: head.author)
-#set page(paper: "a4", margin: 0mm)
-#set text(cjk-latin-spacing: none, font: serif, fallback: false, weight: "bold", fill: ground.ink, lang: head.lang)
-#let (fw, fh) = (mm(sheet-of.width), mm(sheet-of.height))
-
 // A line is never broken again: its size was found by the metrics of the font.
 #let line-of(card, words) = {
   let set-line = text(size: card.size * 1pt, top-edge: "bounds", bottom-edge: "bounds", of-name(words))
   if card.scale == 1 { set-line } else { scale(x: card.scale * 100%, reflow: true, set-line) }
 }
 // One line and nothing below it is the usual card, and there are hundreds: placed without blocks.
-#let front(card) = if card.lines.len() == 1 and card.post.len() == 0 {
+#let card-front(card, fh) = if card.lines.len() == 1 and card.post.len() == 0 {
   place(center + horizon, line-of(card, card.lines.first()))
 } else if card.lines.len() > 0 {
   place(center + horizon, dy: if card.post.len() > 0 { -0.05 * fh } else { 0mm }, {
@@ -30,9 +19,20 @@
   })
 }
 
+#let draw(data) = [
+#let head = data.head
+#let sheet-of = data.sheet
+#let mm(n) = n * 1mm
+#let ground = (fill: rgb(data.ground.fill), ink: rgb(data.ground.ink), soft: rgb(data.ground.soft))
+#let white-ground = data.ground.fill == "#ffffff"
+#set document(title: head.title, author: head.author)
+#set page(paper: "a4", margin: 0mm)
+#set text(cjk-latin-spacing: none, font: serif, fallback: false, weight: "bold", fill: ground.ink, lang: head.lang)
+#let (fw, fh) = (mm(sheet-of.width), mm(sheet-of.height))
+
 // One face; `edge` is the small print for whoever lays the cards out, on the back only.
 #let face(card, edge) = box(width: fw, height: fh, clip: true, fill: if not white-ground { ground.fill }, {
-  front(card)
+  card-front(card, fh)
   if edge != none { place(bottom + center, dy: -0.04 * fh, box(width: fw - 16mm, edge)) }
 })
 

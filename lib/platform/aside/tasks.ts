@@ -1,7 +1,7 @@
 import { parseJson } from "@/lib/kernel/json/read"
 import { accept } from "@/lib/kernel/outcome"
 import { readInput } from "../input"
-import { firstPageOf, pngOf } from "../picture"
+import { firstPageOf, type Pixels, pixelsOf, pngOf } from "../picture"
 import { renderInPieces, renderParts, renderPdf, renderSvg } from "../typst"
 import { readTables, writeWorkbook } from "../xlsx"
 import { writeLayout } from "../xlsx/layout"
@@ -23,6 +23,7 @@ export const TASKS = {
   renderSvg,
   renderPng: (template: string, data: unknown) => pngOf(renderSvg(template, data)),
   renderFirstPage: (template: string, data: unknown) => firstPageOf(renderSvg(template, data)),
+  renderPixels: (template: string, data: unknown, pixels: Pixels) => pixelsOf(renderSvg(template, data), pixels),
   readTables,
   writeLayout,
   writePostedTable,

@@ -7,13 +7,16 @@ import { outsideHolds } from "@/lib/conflicts/queries/outside"
 import { calendarDay } from "@/lib/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { dayOf } from "@/lib/kernel/zoned"
+import { sourceLabel } from "@/lib/kernel/sentence"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { WITHHELD } from "@/lib/ledger/rules/room-taken"
 import { slotOf } from "@/lib/meetings/rules/meeting-time"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import type { OfficeSettings } from "@/lib/office/schema"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { plainRooms } from "@/lib/venues/queries/rooms"
 import type { RoomDto } from "@/lib/venues/schema"
 import { mayHoldMeetings } from "../policy"
@@ -78,21 +81,28 @@ async function busyAt(
   slot: Interval,
   { people }: Invited,
   without: readonly string[],
+  { zone, locale }: { zone: Zone; locale: Locale },
 ): Promise<Record<string, string[]>> {
   const participants = people.flatMap(({ personId }) => (personId ? [{ personId }] : []))
   const busy: Record<string, string[]> = {}
-  for (const { subjectId, causeId, title } of await outsideHolds(db(), {
-    eventId: "",
-    within: slot,
-    rooms: [],
-    participants,
-  }))
-    if (!without.includes(causeId)) busy[subjectId] = [...(busy[subjectId] ?? []), title || WITHHELD]
+  const holds = await outsideHolds(db(), { eventId: "", within: slot, rooms: [], participants })
+  for (const { subjectId, title, asOf } of holds.filter(({ causeId }) => !without.includes(causeId))) {
+    const what =
+      asOf === undefined
+        ? title || WITHHELD
+        : sourceLabel({ source: title, asOf }, wordsFor(locale, "conflicts")("asOf"), zone, locale)
+    busy[subjectId] = [...(busy[subjectId] ?? []), what]
+  }
   return busy
 }
 
 /** What the form shows while it is typed in. Writes nothing; everything is checked again on saving. */
-export async function previewMeeting(actor: UserActor, ask: PreviewAsk, now: Date): Promise<Outcome<MeetingPreview>> {
+export async function previewMeeting(
+  actor: UserActor,
+  ask: PreviewAsk,
+  now: Date,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<Outcome<MeetingPreview>> {
   if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
   const settings = await officeSettingsOf()
   const own = ask.meetingId === "" ? null : await smallMeetingFor(actor, ask.meetingId)
@@ -110,7 +120,7 @@ export async function previewMeeting(actor: UserActor, ask: PreviewAsk, now: Dat
   const count = invited.value.people.length
   const [rooms, busy] = await Promise.all([
     roomsAt(actor, { slot, count, roomId: ask.roomId, without, settings, now }),
-    busyAt(slot, invited.value, without),
+    busyAt(slot, invited.value, without, { zone: settings.zone, locale }),
   ])
   return accept({ ...invited.value, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
 }

@@ -2,6 +2,7 @@ import { bookingDtos } from "@/lib/bookings/queries/dto"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import { kindRules } from "@/lib/meetings/schema/kinds"
 import { NOUNS } from "@/lib/nouns/list"
@@ -10,13 +11,15 @@ import { db } from "@/lib/platform/db"
 import type { CalendarEntry } from "../schema"
 
 /** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
-export async function officeEntries(actor: UserActor, period: Interval): Promise<OfficeEntry[]> {
-  const lists = await Promise.all(NOUNS.map(async (noun) => (await noun.calendar?.())?.calendar(actor, period) ?? []))
+export async function officeEntries(actor: UserActor, period: Interval, locale?: Locale): Promise<OfficeEntry[]> {
+  const lists = await Promise.all(
+    NOUNS.map(async (noun) => (await noun.calendar?.())?.calendar(actor, period, locale) ?? []),
+  )
   return lists.flat()
 }
 
 /** The meetings of the actor's events, the confirmed bookings and the office's other entries of a period, by time. */
-export async function calendarOf(actor: UserActor, { from, to }: Interval): Promise<CalendarEntry[]> {
+export async function calendarOf(actor: UserActor, { from, to }: Interval, locale?: Locale): Promise<CalendarEntry[]> {
   const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
   const [meetings, bookings, rooms, others] = await Promise.all([
     db().meeting.findMany({
@@ -35,7 +38,7 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval): Prom
     }),
     bookingDtos(actor, { ...touching, status: "CONFIRMED" }),
     db().room.findMany({ select: { id: true, name: true } }),
-    officeEntries(actor, { from, to }),
+    officeEntries(actor, { from, to }, locale),
   ])
   const roomNames = new Map<string | null, string>(rooms.map(({ id, name }) => [id, name]))
   const ofMeetings = meetings.flatMap(({ startsAt, endsAt, roomId, kind, parent, ...meeting }): CalendarEntry[] => {
@@ -59,7 +62,7 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval): Prom
   )
   const ofOthers = others.map(
     (entry): CalendarEntry => ({
-      ...pick(entry, ["id", "title", "from", "to", "isMeal", "href"]),
+      ...pick(entry, ["id", "title", "from", "to", "isMeal", "elsewhere", "href"]),
       room: entry.place,
       eventId: null,
       heading: null,

@@ -2,6 +2,7 @@ import { mayCreateEvent } from "@/lib/events/policy"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
 import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
 import { dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
 import { meetingStates } from "@/lib/meeting-state/queries"
@@ -42,7 +43,7 @@ async function eventsAhead(actor: UserActor, today: string) {
 const SATURDAY = 5
 
 /** All of the first screen but what waits: today's meetings, the leaders' day, the events ahead, and the week from Monday. */
-export async function todayFor(actor: UserActor, now: Date) {
+export async function todayFor(actor: UserActor, now: Date, locale?: Locale) {
   const { zone } = await officeSettingsOf()
   const today = dayOf(now, zone)
   const weekday = (weekdayOf(today) + 6) % 7
@@ -53,7 +54,7 @@ export async function todayFor(actor: UserActor, now: Date) {
     to: toMinutes(daysLater(midnightOf(now, zone), first + days, zone)),
   })
   const [calendar, events, anyEvent] = await Promise.all([
-    calendarOf(actor, spanOf(Math.min(0, -sinceMonday), Math.max(7, 7 - sinceMonday))),
+    calendarOf(actor, spanOf(Math.min(0, -sinceMonday), Math.max(7, 7 - sinceMonday)), locale),
     eventsAhead(actor, today),
     db().event.findFirst({ where: { kind: { not: "office" }, ...visibleEvents(actor) }, select: { id: true } }),
   ])
@@ -65,7 +66,7 @@ export async function todayFor(actor: UserActor, now: Date) {
   ])
   const week = Array.from({ length: 7 }, (_, index) => {
     const day = spanOf(index - sinceMonday, 1)
-    const lines = foldParallel(calendar.filter((entry) => !entry.isMeal && overlaps(entry, day)))
+    const lines = foldParallel(calendar.filter((entry) => !entry.isMeal && !entry.elsewhere && overlaps(entry, day)))
     return { day: dayAfter(today, index - sinceMonday), from: day.from, lines }
   })
   return {
@@ -73,7 +74,7 @@ export async function todayFor(actor: UserActor, now: Date) {
     today,
     span,
     isEmpty: anyEvent === null,
-    meetings: foldParallel(entries).map((line) => ({
+    meetings: foldParallel(entries.filter(({ elsewhere }) => !elsewhere)).map((line) => ({
       ...line,
       people: line.parallel > 1 ? 0 : (persons.get(line.id)?.length ?? 0),
       shown: line.eventId === null || line.isMeal ? null : phaseAt(stateOf(line.id), line, now.getTime()),

@@ -33,12 +33,15 @@ import { lodgingFor } from "@/lib/lodging/queries/desk"
 import { materialsOf } from "@/lib/materials/queries/materials"
 import { isMissing, isReadable } from "@/lib/materials/rules/standing"
 import { mealsFor } from "@/lib/meals/queries/meals"
+import { calendar as busyElsewhere } from "@/lib/neighbours/queries/calendar"
+import { requestsFor } from "@/lib/neighbours/queries/requests"
 import { noticeBoard } from "@/lib/notices/queries/notices"
 import { clock, followClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { pollsWhere } from "@/lib/polls/queries/polls"
 import { projectsOf } from "@/lib/polls/queries/projects"
 import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
+import { screensFor } from "@/lib/screens/queries/screens"
 import { meetingLines } from "@/lib/small-meetings/queries/list"
 import { deskPage } from "@/lib/suggestions/queries/pages"
 import { fallsShort } from "@/lib/suggestions/rules/signers"
@@ -92,6 +95,9 @@ test("the office's pages have something to show", async () => {
     rooms: await roomsWeek(actor, from, to),
     approvals: (await pendingApprovals(actor, from)).bookings,
     appointments: await appointmentsFor(actor, from, to),
+    timeRequests: (await requestsFor(actor, { since: now })).filter(({ state }) => state === "yes"),
+    busyElsewhere: await busyElsewhere(actor, { from, to }),
+    screens: (await screensFor(as("ADMINISTRATOR")))?.screens,
     closures: await closuresFor(actor, from, to),
     units: (await unitsPage(actor, directoryView.parse({})))?.rows.filter(({ shortName }) => shortName !== ""),
     attendance: across?.meetings,

@@ -11,6 +11,7 @@ import { lodgingInputs } from "./inputs-lodging"
 import { materialInputs } from "./inputs-materials"
 import { meetingInputs } from "./inputs-meetings"
 import { minutesInputs } from "./inputs-minutes"
+import { neighbourInputs } from "./inputs-neighbours"
 import { noticeInputs } from "./inputs-notices"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
@@ -68,4 +69,5 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...coverageInputs,
   ...noticeInputs,
   ...webhookInputs,
+  ...neighbourInputs,
 }

@@ -35,6 +35,7 @@ import { MOST_SITTINGS } from "@/lib/meals/schema/asks"
 import * as programme from "@/lib/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/meetings/store/import"
 import { MINUTES_LIMITS as MINUTES } from "@/lib/minutes/schema/text"
+import { NEIGHBOUR_LIMITS as NEIGHBOURS } from "@/lib/neighbours/schema/asks"
 import { NAME_LIMIT } from "@/lib/people/schema"
 import { LONGEST as LONGEST_ASIDE, WAITING } from "@/lib/platform/aside"
 import { LARGEST as LARGEST_BODY, STRANGERS } from "@/lib/platform/body-guard"
@@ -48,6 +49,7 @@ import { MOST as MOST_WORDING } from "@/lib/proofreading/store"
 import { MOST_STEPS } from "@/lib/run-sheet/schema"
 import { MOST_WORDS } from "@/lib/run-sheet/store/edit"
 import { MOST_MARKS } from "@/lib/run-sheet/store/press"
+import { CARD_PIXELS, MOST_SCREENS } from "@/lib/screens/schema"
 import { MOST_FILES as MOST_DROPPED } from "@/lib/start/schema"
 import { ITEM_LIMITS as SUGGESTION } from "@/lib/suggestions/schema/item"
 import { MOST_OWN_ITEMS } from "@/lib/suggestions/store/own-draft"
@@ -61,6 +63,7 @@ import { MAX_ROW, MAX_SEATS } from "@/lib/venues/rules/check/limits"
 import { MOST_ROUND_DAYS, MOST_TEAMS } from "@/lib/veterans/schema/round"
 import { MOST_VETERANS } from "@/lib/veterans/schema/veteran"
 import * as visits from "@/lib/visits/schema"
+import { MOST_WEBHOOKS } from "@/lib/webhooks/schema/asks"
 
 /** A line of docs/limits.md. Every figure comes from the constant that the code obeys. */
 export type InputLimit = { input: string; size?: string; rows?: string; nesting?: string; rate?: string }
@@ -119,6 +122,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       rows: n`${MINUTES.items} items, each with ${MINUTES.paragraphs} paragraphs and its latest ${MINUTES.versions} versions`,
     },
     { input: "A delegation's bulletin", size: n`${MINUTES.bulletin} characters` },
+    {
+      input: "A neighbour's busy times, as a feed or a file",
+      size: `${NEIGHBOURS.mb} MB; a feed within ${NEIGHBOURS.seconds} s`,
+      rows: n`${NEIGHBOURS.names} people and ${NEIGHBOURS.times} times, from ${NEIGHBOURS.daysBack} days ago to ${NEIGHBOURS.daysAhead} days ahead`,
+    },
     { input: "A unit's receipt", rows: n`${MOST_RECEIPT_LINES} people` },
     { input: "A pasted notice of holidays", size: n`${LONGEST_NOTICE} characters` },
     { input: "A template of tasks", rows: n`${MOST_ITEMS} tasks` },
@@ -154,6 +162,16 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "A back-up", size: `any, it is read piece by piece; ${size(MAX_HEADER)} for its heading` },
   ],
   "What is kept": [
+    {
+      input: "Neighbours",
+      rows: `${NEIGHBOURS.neighbours}, each with ${NEIGHBOURS.shared} shared people and ${NEIGHBOURS.feeds} feeds`,
+    },
+    { input: "Webhooks", rows: `${MOST_WEBHOOKS} addresses` },
+    {
+      input: "Screens",
+      size: n`${CARD_PIXELS.most} pixels on each side of a name card`,
+      rows: `${MOST_SCREENS} links`,
+    },
     { input: "Files of a letter", size: `${LARGEST_ANNEX_MB} MB each`, rows: `${MOST_FILES} for a letter` },
     {
       input: "Files of a task",

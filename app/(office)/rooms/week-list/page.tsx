@@ -37,7 +37,7 @@ export default async function WeekListPage({
   const today = dayOf(now, zone)
   const read = weeklyAsk.safeParse(given)
   const ask = read.success ? read.data : weeklyAsk.parse({ day: today })
-  const others = await officeEntries(actor, await weekAround(ask.day))
+  const others = await officeEntries(actor, await weekAround(ask.day), locale as Locale)
   const list = await weeklyListFor(actor, ask, { now, locale: locale as Locale }, others)
   const href = (change: Partial<typeof ask>, base = BASE) => `${base}?${new URLSearchParams({ ...ask, ...change })}`
   const move = (days: number, label: string, sign: string) => (

@@ -51,7 +51,7 @@ export type RoomFit = {
 
 /** A drawback of a time, whatever the room. */
 export type TimeReason =
-  | { code: "required_busy"; people: number; title: string; roster: readonly number[] }
+  | { code: "required_busy"; people: number; title: string; asOf?: number; roster: readonly number[] }
   | { code: "optional_busy"; people: number }
   | { code: "against_parent"; title: string }
   /** It must come after another meeting, or (`before`) end before it. */

@@ -36,7 +36,9 @@ export function timeReasons(finder: Finder, moment: Moment): TimeReason[] {
   if (anywhere.busyRequired > 0) {
     const slot = prepared.slots[anywhere.cause]
     const title = slot?.meeting?.title ?? slot?.outsideTitle ?? ""
-    found.push({ code: "required_busy", people: anywhere.busyRequired, title, roster: busyPeople(finder, from, to) })
+    const roster = busyPeople(finder, from, to)
+    const age = slot?.asOf === undefined ? {} : { asOf: slot.asOf }
+    found.push({ code: "required_busy", people: anywhere.busyRequired, title, ...age, roster })
   }
   const bound = bounds(from, to)
   if (bound) found.push(bound)

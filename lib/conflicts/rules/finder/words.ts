@@ -73,8 +73,9 @@ export function timeSentence(reason: TimeReason, prepared: Prepared): Sentence {
   switch (reason.code) {
     case "required_busy": {
       const ids = reason.roster.map((number) => prepared.roster.people[number]?.id ?? "")
-      const { people, title } = reason
-      return { key, values: { people, title, known: title ? "yes" : "no", names: namesOf(ids, prepared) } }
+      const { people, title, asOf } = reason
+      const cause = asOf === undefined ? title : { source: title, asOf }
+      return { key, values: { people, title: cause, known: title ? "yes" : "no", names: namesOf(ids, prepared) } }
     }
     case "order":
       return { key, values: { title: reason.title, before: reason.before ? "yes" : "no" } }

@@ -17,7 +17,7 @@ const SHEETS: Record<DocumentAsk["cards"], CardSheet> = {
 }
 
 /** 白底, 粉纸, 红底黑字. The text has a contrast above 4.5 to 1 on each. */
-const GROUNDS: Record<DocumentAsk["ground"], NameCardsDocument["ground"]> = {
+export const GROUNDS: Record<DocumentAsk["ground"], NameCardsDocument["ground"]> = {
   white: { fill: "#ffffff", ink: "#1c1b19", soft: "#5b564d" },
   pink: { fill: "#f9d3d6", ink: "#1c1b19", soft: "#4d463f" },
   red: { fill: "#ee4a3d", ink: "#000000", soft: "#000000" },
@@ -25,7 +25,7 @@ const GROUNDS: Record<DocumentAsk["ground"], NameCardsDocument["ground"]> = {
 
 const MARGIN = 14
 
-function nameCard(fact: CardFact, sheet: CardSheet): NameCard {
+export function nameCard(fact: Omit<CardFact, "id" | "seatId">, sheet: Pick<CardSheet, "width" | "height">): NameCard {
   const width = sheet.width - 2 * MARGIN
   // The name takes two fifths of the height, a little less with a post below it.
   const height = sheet.height * (fact.post === "" ? 0.404 : 0.36)

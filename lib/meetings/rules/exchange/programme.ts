@@ -112,6 +112,8 @@ export type ReadAsk = {
   window: Window | null
   /** True for the name of a known room, which is never taken apart (第一、二会议室 may be one room). */
   isRoom?: (name: string) => boolean
+  /** It is somebody's own calendar: entries of whole days and of any length take their time. */
+  ofOnePerson?: true
 }
 
 export const MAX_BYTES = 10 * 1_048_576

@@ -20,7 +20,7 @@ export const GET = route({}, async (request: Request) => {
   const ask = weeklyAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
   if (!ask.success) return new Response(null, { status: 400 })
   const when = { now: clock.now(), locale: await currentLocale() }
-  const others = await officeEntries(actor, await weekAround(ask.data.day))
+  const others = await officeEntries(actor, await weekAround(ask.data.day), when.locale)
   const { bytes, fileName, contentType } = await fileAside(actor, ask.data, when, others)
   await recordHandOut(actor, {
     action: "weekly.export",

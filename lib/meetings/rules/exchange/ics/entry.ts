@@ -32,6 +32,8 @@ export type Entry = {
   exceptRules: readonly ContentLine[]
   added: readonly { time: IcsTime; rest: string }[]
   left: readonly IcsTime[]
+  /** See `ReadAsk`. */
+  ofOnePerson?: true
 }
 
 export type EntryAsk = {

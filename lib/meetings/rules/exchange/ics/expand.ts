@@ -28,7 +28,7 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
     tell(start.line, "ends_before_start", { title: shorten(title) })
     return null
   }
-  if (to - from > LONGEST_MEETING) {
+  if (to - from > LONGEST_MEETING && !entry.ofOnePerson) {
     const hours = Math.round((to - from) / 60)
     tell(start.line, "too_long", { title: shorten(title), hours, most: LONGEST_MEETING / 60 })
     return null

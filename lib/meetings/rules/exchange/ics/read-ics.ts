@@ -25,7 +25,7 @@ import { zoneFinder } from "./zones"
 const YEAR = 366 * DAY
 
 /** The calendars of a file. Throws when there is none, or something else beside them. */
-function calendarsOf(roots: readonly Component[]): readonly Component[] {
+export function calendarsOf(roots: readonly Component[]): readonly Component[] {
   const calendars = roots.filter(({ name }) => name === "VCALENDAR")
   const [stray] = roots.filter(({ name }) => name !== "VCALENDAR")
   if (calendars.length > 0 && !stray) return calendars
@@ -66,7 +66,9 @@ export function readCalendars(calendars: readonly Component[], ask: ReadAsk, tel
   })
   const { line, count } = times.assumed()
   if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: ask.zone, count })
-  const whole = withoutAddresses(withoutCopies(entries, notes)).map((entry) => wholeDays(entry, notes))
+  const whole = withoutAddresses(withoutCopies(entries, notes)).map((entry) =>
+    wholeDays({ ...entry, ofOnePerson: ask.ofOnePerson }, notes),
+  )
   const meetings = meetingsOf(whole, ask.window, { tell, notes, failed: { rules: 0 } })
   const programme: ReaderResult["programme"] = {
     format: "ics",
@@ -83,7 +85,7 @@ function wholeDays(entry: Entry, notes: ProgrammeNote[]): Entry {
   const { start, length, line, rooms, people, rules, added } = entry
   if (!start.date) return entry
   const title = shorten(entry.title)
-  if (entry.free || (rooms.length === 0 && !people?.length)) {
+  if (entry.free || (rooms.length === 0 && !people?.length && !entry.ofOnePerson)) {
     if (!entry.free) notes.push({ code: "all_day_left_out", line, title })
     return { ...entry, free: true }
   }

@@ -1,0 +1,22 @@
+import { crashPage } from "@/app/p/[link]/document"
+import { answerAsk } from "@/lib/neighbours/schema/asks"
+import { answerRequest } from "@/lib/neighbours/store/requests"
+import { clock } from "@/lib/platform/clock"
+import { readInput } from "@/lib/platform/input"
+import { route } from "@/lib/platform/route"
+import { answerPage } from "./answer-page"
+
+type Context = { params: Promise<{ token: string }> }
+
+export const GET = route({}, async (_: Request, { params }: Context) =>
+  answerPage((await params).token).catch(crashPage),
+)
+
+export const POST = route({ writes: true, bytes: 4000 }, async (request: Request, { params }: Context) => {
+  const { token } = await params
+  const typed = Object.fromEntries(new URLSearchParams(await request.text()))
+  const ask = readInput(answerAsk, typed)
+  const outcome = ask.ok ? await answerRequest(token, ask.value, clock.now()) : ask
+  if (!outcome.ok) return answerPage(token, { refusal: outcome.refusal, typed })
+  return new Response(null, { status: 303, headers: { location: `/n/${token}` } })
+})
