@@ -64,7 +64,9 @@ export function withIds({ doc, tr }: EditorState): Transaction {
     if (node.attrs.id && (owner === undefined || !isWritten(doc.child(owner)))) owners.set(node.attrs.id, index)
   })
   doc.forEach((node, at, index) => {
-    if (owners.get(node.attrs.id) !== index) tr.setNodeAttribute(at, "id", newNonce())
+    if (owners.get(node.attrs.id) === index) return
+    tr.setNodeAttribute(at, "id", newNonce())
+    if (node.attrs.id && !isWritten(node)) tr.setNodeAttribute(at, "kind", "text")
   })
   return tr.setMeta("addToHistory", false)
 }

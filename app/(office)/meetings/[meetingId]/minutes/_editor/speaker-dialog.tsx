@@ -29,7 +29,7 @@ export function SpeakerButton({ people, onPick }: { people: readonly Speaker[]; 
   }
   return (
     <>
-      <Button size="sm" onClick={() => setOpen(true)}>
+      <Button size="sm" onMouseDown={(event) => event.preventDefault()} onClick={() => setOpen(true)}>
         {t("editor.speaker")}
       </Button>
       <Dialog open={open} onClose={() => setOpen(false)} title={t("editor.speaker")} lead={t("editor.speakerLead")}>
