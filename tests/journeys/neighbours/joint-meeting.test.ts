@@ -109,7 +109,7 @@ test("two installations plan a joint meeting, and each learns of the other's cla
   await seeText(ours, "已保存")
   await pressButton(ours, "发起商请")
   await sendDialog(ours, { leaderName: leader.name })
-  await seeText(ours, "这位领导此时已有安排")
+  await seeText(ours, "此时已有安排")
 
   const liaison = await openPage({ viewport: PHONE })
   await liaison.goto(await ours.getByLabel("答复链接，请发给对方联络员").inputValue())

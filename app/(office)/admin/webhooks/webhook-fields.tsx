@@ -15,6 +15,7 @@ export function WebhookFields({ t, hook }: { t: Translator<"webhooks">; hook?: W
         label={t("url")}
         hint={t("urlHint")}
         inputMode="url"
+        placeholder="https://"
         required
         maxLength={LONGEST_ADDRESS}
         defaultValue={hook?.url}

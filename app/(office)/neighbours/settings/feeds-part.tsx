@@ -27,6 +27,7 @@ const AddressField = ({ t, value }: { t: NeighbourWords["t"]; value?: string }) 
     label={t("feed.url")}
     hint={t("feed.urlHint", { minutes: NEIGHBOUR_LIMITS.fetchMinutes })}
     inputMode="url"
+    placeholder="https://"
     required
     maxLength={LONGEST_ADDRESS}
     defaultValue={value}
