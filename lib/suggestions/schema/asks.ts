@@ -19,7 +19,7 @@ const written = z
   .transform((text) => text.replace(/\r\n?/g, "\n").trim())
 const short = (most: number) => z.string().trim().max(most).default("")
 const itemText = {
-  title: written.transform((title) => title.replace(/\s*\n\s*/g, " ")),
+  title: written.transform((title) => title.replace(/\n+/g, " ")),
   cause: written,
   grounds: written,
   plan: written,
