@@ -37,6 +37,7 @@ const BENCHES = [
   { name: "readiness", processes: 1, times: 1, built: true },
   { name: "check-in", processes: 1, times: 1, built: true },
   { name: "materials", processes: 1, times: 1, built: true },
+  { name: "minutes", processes: 1, times: 1, built: true },
   { name: "past", processes: 1, times: 1, built: true },
   { name: "busy", processes: 1, times: 1, built: true },
   { name: "server", processes: 1, times: 1, built: true },

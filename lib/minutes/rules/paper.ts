@@ -1,5 +1,5 @@
 import { chineseNumber } from "@/lib/kernel/chinese-number"
-import { clauses } from "@/lib/kernel/listed"
+import { clauses, enumerated } from "@/lib/kernel/listed"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { titleLines } from "@/lib/letters/rules/paper"
@@ -80,7 +80,7 @@ export function minutesBody({ head, items, votes, corrects }: WrittenMinutes, wh
 export const nameLists = (head: MinutesHead): MinutesPaper["lists"] =>
   NAME_LISTS.filter((list) => head[list]).map((list) => ({
     label: LIST_LABELS[list],
-    text: head[list].replace(/\s*\n\s*/g, "、"),
+    text: enumerated(head[list].split("\n").flatMap((line) => line.trim() || [])),
   }))
 
 export const minutesPaper = (

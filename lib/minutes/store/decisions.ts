@@ -18,7 +18,7 @@ type Ask = z.output<typeof decisionAsk>
 
 /**
  * The person whom a name means: of the event's list, or else of the directory. Among namesakes the unit decides. Null: somebody who
- * is in neither. Refusals: decision_owner_unclear, item_person_dead.
+ * is in neither, or whom the unit does not tell apart. Refusals: decision_owner_unclear, item_person_dead.
  */
 async function ownerNamed(
   { tx, ground, names }: InMinutes,
@@ -34,7 +34,7 @@ async function ownerNamed(
     ofUnit(listed).length > 0 || (listed.length === 1 && !unit) ? [] : await personsNamed(tx, actor, [owner])
   const [person, namesake] = [ofUnit(listed), ofUnit(known), listed, known].find(({ length }) => length > 0) ?? []
   if (!person) return accept(null)
-  if (namesake) return refuse({ code: "decision_owner_unclear", input: "unit", name: owner })
+  if (namesake) return unit ? accept(null) : refuse({ code: "decision_owner_unclear", input: "unit", name: owner })
   if ((await tx.death.count({ where: { personId: person.id } })) > 0)
     return refuse({ code: "item_person_dead", input: "owner", name: owner })
   return accept(person)

@@ -3,7 +3,7 @@ import { eventActionsOf, eventPagesOf, officePagesOf } from "@/components/shell/
 import type { Role, UserActor } from "@/lib/kernel/actor"
 
 const as = (role: Role): UserActor => ({ kind: "user", id: "1", name: "甲", role })
-const DAY = ["meetingList", "command", "runSheets", "duty", "incidents"]
+const DAY = ["meetingList", "command", "runSheets", "bulletins", "duty", "incidents"]
 const LOGISTICS = ["coverage", "buses", "lodging", "meals", "materials", "handbook"]
 const OF_CLERKS = ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness", ...DAY, ...LOGISTICS]
 const ALL = [

@@ -41,6 +41,20 @@ type Post = (ask: Omit<SyncAsk, "minutesId">) => Promise<{ status: number; value
 
 const TOO_LONG = { code: "minutes_too_long", ...MINUTES_LIMITS }
 
+/** The server has all that was queued for an item. `part`: its text, if that has another revision. */
+function takeIn(track: Track, part: Synced["parts"][number] | undefined): void {
+  track.confirmed = track.queued
+  if (!part) return
+  const isNews = changesBetween(track.queued, part.blocks).length > 0
+  // The revision stays behind, so the same news comes again with the next answer.
+  if (isNews && track.sheet.isBusy()) return
+  const shown = isNews && withChanges(part.blocks, changesBetween(track.queued, track.sheet.read()))
+  track.revision = part.revision
+  track.confirmed = part.blocks
+  track.queued = part.blocks
+  if (shown) track.sheet.show(shown)
+}
+
 /**
  * Carries the typing of all items of a page to the server, and that of others back. A save that may have arrived is sent again
  * unchanged, with its nonce. What was typed since is worked out anew each time, so a long time offline makes no long queue.
@@ -146,7 +160,12 @@ export class Writer {
       return this.typed({ trouble: answer.refusal })
     }
     this.queue = this.queue.filter((save) => !saves.includes(save))
-    this.takeIn(answer.value)
+    for (const [id, track] of this.tracks)
+      if (this.queue.every(({ partId }) => partId !== id))
+        takeIn(
+          track,
+          answer.value.parts.find((part) => part.id === id),
+        )
     this.typed({ trouble: tooLong.length > 0 ? TOO_LONG : null, outline: answer.value.outline })
   }
 
@@ -154,22 +173,5 @@ export class Writer {
   private takeBack(): void {
     this.queue = this.queue.filter(({ partId }) => !this.tracks.has(partId))
     for (const track of this.tracks.values()) track.queued = track.confirmed
-  }
-
-  private takeIn({ parts }: Synced): void {
-    for (const [id, track] of this.tracks) {
-      if (this.queue.some(({ partId }) => partId === id)) continue
-      track.confirmed = track.queued
-      const part = parts.find((other) => other.id === id)
-      if (!part) continue
-      const isNews = changesBetween(track.queued, part.blocks).length > 0
-      // The revision stays behind, so the same news comes again with the next answer.
-      if (isNews && track.sheet.isBusy()) continue
-      const shown = isNews && withChanges(part.blocks, changesBetween(track.queued, track.sheet.read()))
-      track.revision = part.revision
-      track.confirmed = part.blocks
-      track.queued = part.blocks
-      if (shown) track.sheet.show(shown)
-    }
   }
 }
