@@ -31,6 +31,8 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/deputy-record/**": "deputy-record",
   "/visits/**": "visits",
   "/suggestions/**": "suggestions",
+  "/year/archives": "archive",
+  "/year/**": "year",
   "/duty/**": "duty",
   "/admin/audit/**": "undo",
   "/neighbours/**": "neighbours",
@@ -73,6 +75,8 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/command`]: "duty",
   [`${EVENT}/duty/**`]: "duty",
   [`${EVENT}/incidents`]: "duty",
+  [`${EVENT}/lessons`]: "archive",
+  [`${EVENT}/archive`]: "archive",
   [`${EVENT}/history`]: "undo",
   [`${EVENT}/settings`]: "settings",
 }

@@ -38,6 +38,8 @@ export const MANUAL_PAGES = [
   "veterans",
   "rounds",
   "suggestions",
+  "year",
+  "archive",
   "undo",
   "settings",
   "webhooks",

@@ -26,6 +26,7 @@ const BENCHES = [
   { name: "tables", processes: 1, times: 2 },
   { name: "lodging", processes: 1, times: 1 },
   { name: "documents", processes: 3, times: 4 },
+  { name: "archive", processes: 1, times: 1 },
   { name: "coverage", processes: 1, times: 1 },
   { name: "messengers", processes: 1, times: 1 },
   { name: "limits", processes: 1, times: 1 },

@@ -26,6 +26,7 @@ import { suggestions } from "./parts/suggestions"
 import { thisWeek } from "./parts/this-week"
 import { veterans } from "./parts/veterans"
 import { visits } from "./parts/visits"
+import { yearPlan } from "./parts/year-plan"
 
 /** Each part may use what those before it have made. To add one, write its file in parts/ and name it here. */
 const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
@@ -49,6 +50,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   deputyRecords,
   neighbours,
   screens,
+  yearPlan,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

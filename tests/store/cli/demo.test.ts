@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { bodyAttendance } from "@/lib/absence-rules/queries/across"
+import { archiveDesk } from "@/lib/archive/queries/desk"
+import { beginGathering } from "@/lib/archive/store/archive"
 import { registersFor } from "@/lib/attendance/queries/desk"
 import { appointmentsFor, closuresFor } from "@/lib/bookings/queries/appointments"
 import { pendingApprovals } from "@/lib/bookings/queries/approvals"
@@ -52,6 +54,7 @@ import { callListFor } from "@/lib/units/queries/calls"
 import { roundsPage } from "@/lib/veterans/queries/pages"
 import { visitList } from "@/lib/visits/queries/list"
 import { votingFor } from "@/lib/votes/queries"
+import { standingOfYear } from "@/lib/year/queries/lines"
 import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
@@ -189,6 +192,20 @@ test("visits are settled, waiting and approved, and last year's costs are settle
   ])
   const desks = await Promise.all((await eventsOf(actor, false)).map(({ id }) => costsFor(actor, id)))
   expect(desks.map((desk) => desk?.costs?.signed.settlement?.lines.at(-1)?.kind)).toEqual([undefined, "correction"])
+})
+
+test("this year has a plan, and last year's session is archived whole as PDF/A", async () => {
+  const [actor, now] = [as("ORGANISER"), clock.now()]
+  const states = new Set((await standingOfYear(actor, 2026, now)).map(({ state }) => state))
+  expect([...states].sort()).toEqual(["arranged", "done", "overdue", "planned"])
+  const [, { id: eventId }] = await eventsOf(actor, false)
+  must("archive", await beginGathering(actor, { eventId }, now))
+  const desk = await archiveDesk(actor, eventId, { now, locale: "zh-CN" })
+  expect([desk.pending, desk.items.filter(({ form }) => form !== "archival")]).toEqual([[], []])
+  const nouns = desk.items.map(({ key }) => key.split(" ")[0])
+  expect(nouns).toEqual(
+    expect.arrayContaining(["letters", "documents", "votes", "attendance", "handbook", "costs", "lessons"]),
+  )
 })
 
 test("nothing waits to be sent, and loading again changes nothing", async () => {

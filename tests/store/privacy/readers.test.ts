@@ -70,6 +70,8 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "GET /screen/[token]": "published titles and seats alone; tried in tests/store/screens",
   "GET /screen/[token]/seats.json": "published seats alone; tried in tests/store/screens",
   "GET /screen/[token]/card": "a picture of one of those seats",
+  "GET /year/paper": "a plan belongs to no event; tried in tests/store/year",
+  "GET /api/events/[eventId]/documents/archive": "only for those who run the event; tried in tests/store/archive",
   "GET /metrics": "figures of the server",
   "GET /check-in": "an empty page; what a door fetches is tried in tests/store/attendance",
   "app/(office)/rooms/bookings/[bookingId]/page.tsx": "a booking belongs to no event; tried in tests/store/bookings",

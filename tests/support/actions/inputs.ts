@@ -24,6 +24,7 @@ import { suggestionInputs } from "./inputs-suggestions"
 import { veteranInputs } from "./inputs-veterans"
 import { visitInputs } from "./inputs-visits"
 import { webhookInputs } from "./inputs-webhooks"
+import { yearInputs } from "./inputs-year"
 import type { Visitor } from "./world"
 
 /**
@@ -59,6 +60,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...roomInputs,
   ...smallMeetingInputs,
   ...visitInputs,
+  ...yearInputs,
   ...otherInputs,
   ...dayInputs,
   ...readinessInputs,

@@ -28,6 +28,7 @@ import { LONGEST_NOTICE } from "@/lib/holidays/schema"
 import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib/incidents/store/log"
 import { MOST_NOTES, MOST_PLANS } from "@/lib/incidents/store/plans"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
+import { LESSON_LIMITS } from "@/lib/lessons/schema"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/letters/store/letters"
 import * as lodging from "@/lib/lodging/schema"
 import { MATERIAL_LIMITS as PAPERS } from "@/lib/materials/schema"
@@ -64,6 +65,7 @@ import { MOST_ROUND_DAYS, MOST_TEAMS } from "@/lib/veterans/schema/round"
 import { MOST_VETERANS } from "@/lib/veterans/schema/veteran"
 import * as visits from "@/lib/visits/schema"
 import { MOST_WEBHOOKS } from "@/lib/webhooks/schema/asks"
+import { YEAR_LIMITS } from "@/lib/year/schema"
 
 /** A line of docs/limits.md. Every figure comes from the constant that the code obeys. */
 export type InputLimit = { input: string; size?: string; rows?: string; nesting?: string; rate?: string }
@@ -233,6 +235,8 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: n`a title of ${SUGGESTION.title} characters; a text of as many as the office sets, at most ${SUGGESTION.text}`,
       rows: n`${SUGGESTION.signers} signers, ${SUGGESTION.units} units; ${MOST_OWN_ITEMS} of one deputy in an intake; ${SUGGESTION.bulk} in one step of the desk`,
     },
+    { input: "The plan of a year", rows: n`${YEAR_LIMITS.lines} lines` },
+    { input: "Lessons of an event", rows: n`${LESSON_LIMITS.own} added by hand` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
   ],
   Requests: [

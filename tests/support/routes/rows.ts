@@ -57,6 +57,8 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },
   "POST /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },
   "GET /suggestions/paper": { stranger: 401, search: `?paper=catalogue&format=xlsx&intake=${SUGGESTIONS.intakeId}` },
+  "GET /year/paper": { stranger: 401, search: "?paper=sheet&day=2027-01-01" },
+  "GET /api/events/[eventId]/documents/archive": { stranger: 401, params: { eventId } },
   "GET /veterans/paper": { stranger: 401, search: "?paper=roll&format=xlsx" },
   "GET /s/[token]/allowance": { stranger: 404, params: { token: link } },
   "GET /s/[token]/driver": { stranger: 404, params: { token: link } },
