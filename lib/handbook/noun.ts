@@ -5,5 +5,4 @@ export const handbook = {
   name: "handbook",
   tables: handbookTables,
   onChange: () => import("./queries/on-change"),
-  archive: () => import("./store/archive"),
 } satisfies Noun

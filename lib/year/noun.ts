@@ -5,5 +5,6 @@ export const year = {
   name: "year",
   tables: yearTables,
   waiting: () => import("./queries/waiting"),
+  meetingLines: () => import("./queries/meeting-lines"),
   search: () => import("./queries/search"),
 } satisfies Noun

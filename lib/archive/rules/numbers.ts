@@ -2,7 +2,13 @@ import type { ArchiveNumber, ArchiveRules, Retention } from "../schema"
 
 /** 档号 after DA/T 22-2015: 全宗号-门类·年度-保管期限-机构-件号. Parts that the office has not set are left out. */
 export const archiveNumber = (rules: ArchiveRules, { year, period, serial }: ArchiveNumber): string =>
-  [rules.fonds, `${rules.category}·${year}`, rules.codes[period], rules.department, String(serial).padStart(4, "0")]
+  [
+    rules.fonds,
+    [rules.category, year].join("·"),
+    rules.codes[period],
+    rules.department,
+    String(serial).padStart(4, "0"),
+  ]
     .filter((part) => part !== "")
     .join("-")
 

@@ -2,25 +2,15 @@ import { mayRunEvent } from "@/lib/events/policy"
 import { eventFor } from "@/lib/events/queries/access"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { follows } from "../rules/series"
 import { lessonsOf, type Moment } from "./lessons"
+import { IN_SERIES, uncarriedLessons } from "./uncarried"
+import { waivedFindings } from "./waived"
 
-export const IN_SERIES = { id: true, kind: true, bodyId: true, title: true, startsOn: true } as const
 /** So many coming events are offered. */
 const OFFERED = 30
-
-/** The events that the actor may see whose kept lessons have not become tasks, each with their number. */
-export async function uncarriedLessons(actor: UserActor) {
-  const rows = await db().lesson.findMany({
-    where: { kept: true, taskId: "", event: visibleEvents(actor) },
-    select: { event: { select: IN_SERIES } },
-  })
-  const groups = [...groupedBy(rows, ({ event }) => event.id).values()]
-  return groups.flatMap(([first, ...others]) => (first ? [{ ...first.event, count: others.length + 1 }] : []))
-}
 
 /** The page of an event's lessons, for those who run it. `targets`: coming events, the next of its series first. `earlier`: what it can take over. */
 export async function lessonDesk(actor: UserActor, eventId: string, when: Moment) {
@@ -30,7 +20,7 @@ export async function lessonDesk(actor: UserActor, eventId: string, when: Moment
   const today = dayOf(when.now, event.zone)
   const coming = { id: { not: eventId }, archivedAt: null, endsOn: { gte: today }, startsOn: { gte: event.startsOn } }
   const [lessons, own, later, uncarried] = await Promise.all([
-    lessonsOf(event, when),
+    lessonsOf(event, when, await waivedFindings(event, when.locale)),
     db().event.findUniqueOrThrow({ where: { id: eventId }, select: IN_SERIES }),
     db().event.findMany({
       where: {

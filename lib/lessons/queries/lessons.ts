@@ -1,10 +1,9 @@
 import type { EventHead } from "@/lib/events/schema"
+import type { WorkArea } from "@/lib/findings/schema/areas"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { findingStream } from "@/lib/readiness/queries/stream"
-import { findingWords } from "@/lib/readiness/queries/words"
 import { taskRecords } from "@/lib/tasks/queries/tasks"
 import { typedDuesOf } from "@/lib/tasks/queries/typed-dues"
 import { type Happened, proposeLessons } from "../rules/propose"
@@ -14,15 +13,21 @@ export type Moment = { readonly now: Date; readonly locale: Locale }
 
 export const isSameLesson = (a: LessonName, b: LessonName): boolean => a.source === b.source && a.key === b.key
 
+/** A finding in words. */
+export type WordedFinding = { readonly key: string; readonly about: string; readonly area: WorkArea }
+
 /** Many findings end with their meeting. Such a waiver is named by its check, whose code begins its key. */
-async function waiversOf(event: EventHead, locale: Locale, tx?: Tx): Promise<Happened["waivers"]> {
-  const waivers = await (tx ?? db()).waiver.findMany({ where: { eventId: event.id }, orderBy: { createdAt: "asc" } })
-  if (waivers.length === 0) return []
-  const { findings } = await findingStream(event, tx)
+async function waiversOf(
+  tx: Tx,
+  eventId: string,
+  findings: readonly WordedFinding[],
+  locale: Locale,
+): Promise<Happened["waivers"]> {
+  const waivers = await tx.waiver.findMany({ where: { eventId }, orderBy: { createdAt: "asc" } })
   const t = wordsFor(locale, "findings")
   return waivers.map(({ findingKey: key, reason }) => {
     const finding = findings.find((found) => found.key === key)
-    if (finding) return { key, reason, area: finding.area, about: findingWords(locale, event.zone).finding(finding) }
+    if (finding) return { ...finding, reason }
     const title = `titles.${/^\w+/.exec(key)?.[0]}`
     const about = t.has(title) ? messageOfData(t, title) : wordsFor(locale, "lessons")("sources.waived")
     return { key, reason, area: "logistics", about }
@@ -45,17 +50,21 @@ export async function decidedLessons(eventId: string, tx: Tx = db()): Promise<Le
   }))
 }
 
-/** All lessons of an event. Each keeps its place when it is decided. Callers check permissions. */
-export async function lessonsOf(event: EventHead, { now, locale }: Moment, tx?: Tx): Promise<Lesson[]> {
+/** All lessons of an event. Each keeps its place when it is decided. `findings` word the waivers, and are not needed for counting. Callers check permissions. */
+export async function lessonsOf(
+  event: EventHead,
+  { now, locale }: Moment,
+  findings: readonly WordedFinding[] = [],
+  tx: Tx = db(),
+): Promise<Lesson[]> {
   const eventId = event.id
-  const read = tx ?? db()
   const [decided, incidents, tasks, typed, cancelled, waivers] = await Promise.all([
-    decidedLessons(eventId, read),
-    read.incident.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
-    taskRecords(eventId, read),
-    typedDuesOf(eventId, read),
-    read.meeting.findMany({ where: { eventId, cancelledAt: { not: null } }, select: { id: true } }),
-    waiversOf(event, locale, tx),
+    decidedLessons(eventId, tx),
+    tx.incident.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
+    taskRecords(eventId, tx),
+    typedDuesOf(eventId, tx),
+    tx.meeting.findMany({ where: { eventId, cancelledAt: { not: null } }, select: { id: true } }),
+    waiversOf(tx, eventId, findings, locale),
   ])
   const live = tasks.filter(({ meetingId }) => !cancelled.some(({ id }) => id === meetingId))
   const happened = { now: now.getTime(), incidents, tasks: live, addedIds: new Set(typed.keys()), waivers }

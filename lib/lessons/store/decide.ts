@@ -6,6 +6,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inTransaction } from "@/lib/platform/db"
 import { isSameLesson, lessonsOf, type Moment } from "../queries/lessons"
+import { waivedFindings } from "../queries/waived"
 import { type decideLessonAsk, type keepLessonAsk, LESSON_LIMITS } from "../schema"
 
 type Ask = z.output<typeof decideLessonAsk> | z.output<typeof keepLessonAsk>
@@ -19,7 +20,13 @@ export const decideLesson = (actor: Actor, ask: Ask, when: Moment) =>
     const { eventId, source, key } = ask
     const access = await lockToRun(tx, actor, eventId)
     if (!access.ok) return access
-    const lessons = await lessonsOf(access.value.event, when, tx)
+    const { event } = access.value
+    const lessons = await lessonsOf(
+      event,
+      when,
+      source === "waived" ? await waivedFindings(event, when.locale, tx) : [],
+      tx,
+    )
     const known = lessons.find((lesson) => isSameLesson(lesson, ask))
     const worded = "text" in ask ? ask : known
     if (!worded || (!known && source !== "own")) return refuse({ code: "no_such_lesson" })

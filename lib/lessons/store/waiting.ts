@@ -3,7 +3,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import type { Waiting, WaitingItem } from "@/lib/nouns/schema/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { IN_SERIES, uncarriedLessons } from "../queries/desk"
+import { IN_SERIES, uncarriedLessons } from "../queries/uncarried"
 import { follows } from "../rules/series"
 import { carryLessons } from "./carry"
 

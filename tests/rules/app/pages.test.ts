@@ -19,6 +19,8 @@ const ALL = [
   "change",
   "attendance",
   "absences",
+  "lessons",
+  "archive",
   "readiness",
   "costs",
   ...DAY,
@@ -29,7 +31,7 @@ describe("everybody sees the pages that are their business", () => {
   it.each([
     ["ADMINISTRATOR", [], ALL],
     ["ORGANISER", [], ALL],
-    ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences"].includes(page))],
+    ["CHECKER", [], ALL.filter((page) => !["settings", "change", "absences", "lessons", "archive"].includes(page))],
     ["CLERK", ["tasks"], OF_CLERKS],
     ["CLERK", ["people", "notices"], [...OF_CLERKS, "people", "notices"]],
     ["CLERK", ["logistics"], [...OF_CLERKS, "costs"]],
