@@ -11,7 +11,7 @@ const fileOf = (letterId: string, file: string) => async () => {
   return made ? accept(made) : refuse({ code: "nothing_to_print" })
 }
 
-/** Signed letters with their uploads. A letter that is not signed is missing, and so is a session's official notice. */
+/** Signed letters with their uploads, but for minutes, which declare their own. A letter that is not signed is missing, and so is a session's official notice. */
 export async function archivePart({ event, locale }: ArchiveAsk): Promise<ArchivePart> {
   const t = wordsFor(locale, "archive")
   const rows = await db().letter.findMany({
@@ -19,7 +19,9 @@ export async function archivePart({ event, locale }: ArchiveAsk): Promise<Archiv
     select: { id: true, content: true, number: true, signedAt: true, files: { select: { id: true, name: true } } },
     orderBy: { id: "asc" },
   })
-  const letters = rows.map((row) => ({ ...row, ...letterContent.parse(row.content) }))
+  const letters = rows
+    .map((row) => ({ ...row, ...letterContent.parse(row.content) }))
+    .filter(({ kind }) => kind !== "minutes")
   const papers = letters.flatMap(({ id, title, issuer, number, signedAt, files }): ArchivePaper[] => {
     if (!signedAt) return []
     const head = { kind: "notice", number, author: issuer, day: dayOf(signedAt, event.zone) } as const

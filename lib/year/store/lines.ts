@@ -4,7 +4,6 @@ import { bodyFor } from "@/lib/directory/queries/bodies"
 import { officeDay } from "@/lib/directory/queries/today"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { periodAround, yearOfDay } from "../rules/periods"
 import { type lineAsk, type oneLineAsk, type tickAsk, YEAR_LIMITS } from "../schema"
@@ -12,7 +11,12 @@ import { lineSubject, onLine, onPlans } from "./open"
 
 type LineAsk = z.output<typeof lineAsk>
 
-const shown = (line: Pick<LineAsk, "title" | "day" | "unit" | "note">) => pick(line, ["title", "day", "unit", "note"])
+const shown = ({ title, day, unit, note }: Pick<LineAsk, "title" | "day" | "unit" | "note">) => ({
+  title,
+  startsOn: day,
+  unit,
+  note,
+})
 
 /** Whether a line fits into the tree. Refusals: line_outside_year, line_ends_early, no_such_point, point_has_lines. */
 async function checkPlace(
@@ -81,7 +85,7 @@ export const tickLine = (actor: Actor, { lineId, doneOn, result }: z.output<type
     await writeAudit(tx, actor, {
       action: doneOn ? "year.line_tick" : "year.line_untick",
       subject: lineSubject(line),
-      after: doneOn ? { day: doneOn, result } : null,
+      after: doneOn ? { endsOn: doneOn, result } : null,
     })
     return accept(null)
   })

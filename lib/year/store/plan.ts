@@ -45,7 +45,7 @@ export const savePlan = (actor: Actor, { year, revision, intro, adoptedOn }: z.o
     await writeAudit(tx, actor, {
       action: "year.update",
       subject: yearSubject(year),
-      after: { note: intro, day: adoptedOn },
+      after: { note: intro, startsOn: adoptedOn },
     })
     return accept(null)
   })

@@ -31,7 +31,9 @@ test("a session is archived with lasting numbers, and erasure by rule waits for 
   const { eventId, organiser, clerk, outsider } = session
   await published(session)
   await readablePaper(organiser, { eventId, form: "screen" }, NOW)
-  await db().material.create({ data: { eventId, number: 9, title: "", secrecy: "secret", form: "numbered" } })
+  await db().material.create({
+    data: { eventId, number: 9, title: "", secrecy: "secret", audience: [], form: "numbered" },
+  })
   await db().officeSettings.create({ data: { id: "office", settings: { eraseMonths: 1, eraseSince: "2027-01-01" } } })
   const administrator = { ...organiser, role: "ADMINISTRATOR" } as const
   expect((await waitingFor(administrator, now)).map(({ code }) => code)).toEqual(
@@ -71,7 +73,7 @@ test("a session is archived with lasting numbers, and erasure by rule waits for 
 
   // A paper that comes later takes the next number, although it stands earlier in the catalogue.
   await db().material.create({
-    data: { eventId, number: 1000, title: "", secrecy: "secret", form: "numbered", state: "final" },
+    data: { eventId, number: 1000, title: "", secrecy: "secret", audience: [], form: "numbered", state: "final" },
   })
   await db().material.deleteMany({ where: { number: 9 } })
   accepted(await beginGathering(organiser, { eventId }, now))
