@@ -15,6 +15,7 @@ const SOURCES = [
   "./n",
   "./screen",
   "../components/itinerary",
+  "../components/follow-up",
   "../components/ui/badge.tsx",
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",

@@ -5,7 +5,7 @@ function valueIn(control: Control): unknown {
   if ("lines" in control.dataset) return control.value.split(/[\n、]/).flatMap((line) => line.trim() || [])
   if (!(control instanceof HTMLInputElement)) return control.value
   if (control.type === "number") return control.value === "" ? undefined : control.valueAsNumber
-  if (control.type === "file") return control.files?.[0]
+  if (control.type === "file") return control.multiple ? Array.from(control.files ?? []) : control.files?.[0]
   return control.type === "checkbox" ? control.checked : control.value
 }
 

@@ -43,7 +43,7 @@ export const followUpTables = {
     {
       ...ofPerson,
       unique: [["itemId", "position"]],
-      internal: "position kind day knownOn at byUserId due counting firstDue announced",
+      internal: "position kind day knownOn at byUserId due counting firstDue announced imported",
     },
   ),
   FollowUpFile: localTable({ id, stepId: of("FollowUpStep"), name: prose() }, { ...office, internal: "bytes sender" }),

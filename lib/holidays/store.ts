@@ -1,6 +1,7 @@
 import { type AuditRecord, writeAudits } from "@/lib/audit/store"
 import { raiseDraft } from "@/lib/events/store/draft"
 import { storeDeadlines } from "@/lib/events/store/lead-times"
+import { recountItems } from "@/lib/follow-up/store/recount"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -58,6 +59,7 @@ async function changeYear(
         after: { dueAt: instantText(to) },
       })
   }
+  await recountItems(tx, actor, now)
   await writeAudits(tx, actor, records)
   return accept({ year, changes: await changesFor(actor, changes, tx) })
 }

@@ -40,6 +40,8 @@ export const MANUAL_PAGES = [
   "suggestions",
   "year",
   "archive",
+  "follow-up",
+  "circular",
   "undo",
   "settings",
   "webhooks",

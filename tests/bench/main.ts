@@ -16,6 +16,7 @@ const BENCHES = [
   { name: "api", processes: 1, times: 1 },
   { name: "directory", processes: 1, times: 1 },
   { name: "suggestions", processes: 1, times: 1 },
+  { name: "follow-up", processes: 1, times: 1 },
   { name: "late-change", processes: 1, times: 4 },
   { name: "seating", processes: 2, times: 5 },
   { name: "arrange", processes: 1, times: 1 },

@@ -11,6 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownRounds } from "@/lib/veterans/queries/own"
 import { ownCarCards } from "./own-car-cards"
+import { ownItemsCard } from "./own-items"
 import { OwnRoundCards } from "./own-rounds"
 import { ownSuggestionsCard } from "./own-suggestions"
 
@@ -57,6 +58,7 @@ async function standingPage(token: string): Promise<Response> {
         </a>
       ) : null}
       {await ownSuggestionsCard(token, link, locale)}
+      {await ownItemsCard(token, link, locale)}
       {await ownCarCards(token, link, locale)}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
       {link.personId && (await isDeputy({ id: link.personId })) ? (

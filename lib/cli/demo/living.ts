@@ -15,6 +15,7 @@ import { committeeMeetings } from "./parts/committee-meetings"
 import { sessionCosts } from "./parts/costs"
 import { deputyRecords } from "./parts/deputy-records"
 import { directory } from "./parts/directory"
+import { followUpItems } from "./parts/follow-up"
 import { lastSession } from "./parts/last-session"
 import { lodging } from "./parts/lodging"
 import { neighbours, screens } from "./parts/neighbours"
@@ -45,6 +46,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   busesAndMeals,
   sessionCosts,
   visits,
+  followUpItems,
   suggestions,
   projects,
   deputyRecords,

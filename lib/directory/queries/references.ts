@@ -1,7 +1,7 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 
-/** A column that holds the id of a person. */
+/** A column that holds the id of a person or a unit. */
 export type PersonReference = {
   table: string
   column: string
@@ -20,11 +20,11 @@ const WITHOUT_FOREIGN_KEY: readonly PersonReference[] = [
 /** A name from the database's catalogue, quoted. */
 export const identifier = (name: string): Prisma.Sql => Prisma.raw(`"${name.replaceAll('"', '""')}"`)
 
-/** Every column that refers to a person, from the foreign keys: a new table is merged without being named here. */
-export async function personReferences(tx: Tx): Promise<PersonReference[]> {
-  const rows = await tx.$queryRaw<PersonReference[]>`
+/** Every column that refers to a table, from the foreign keys: a new table is merged without being named here. */
+export function referencesTo(tx: Tx, table: "Person" | "Unit"): Promise<PersonReference[]> {
+  return tx.$queryRaw<PersonReference[]>`
     WITH reference AS (
-      SELECT conrelid AS relation, conkey[1] AS number FROM pg_constraint WHERE contype = 'f' AND confrelid = '"Person"'::regclass
+      SELECT conrelid AS relation, conkey[1] AS number FROM pg_constraint WHERE contype = 'f' AND confrelid = ${`"${table}"`}::text::regclass
     ), indexed AS (
       SELECT relation, number, indisprimary, number = ANY(indkey) AS covers, to_jsonb(ARRAY(
         SELECT attname FROM pg_attribute WHERE attrelid = relation AND attnum = ANY(indkey) AND attnum <> number)) AS others
@@ -35,5 +35,24 @@ export async function personReferences(tx: Tx): Promise<PersonReference[]> {
       coalesce(jsonb_agg(others) FILTER (WHERE covers), '[]') AS uniques
     FROM indexed JOIN pg_class ON pg_class.oid = relation JOIN pg_attribute ON attrelid = relation AND attnum = number
     GROUP BY relname, attname ORDER BY relname, attname`
-  return [...rows, ...WITHOUT_FOREIGN_KEY]
+}
+
+export const personReferences = async (tx: Tx): Promise<PersonReference[]> => [
+  ...(await referencesTo(tx, "Person")),
+  ...WITHOUT_FOREIGN_KEY,
+]
+
+/** Rows of these tables outlive their unit, or go with it. */
+const NOT_NEEDING_UNITS = ["StandingLink", "CarRequest", "CarEntry"]
+
+/** Whether work has been given to a unit, so that it cannot be deleted. */
+export async function isUnitInUse(tx: Tx, name: string): Promise<boolean> {
+  const needing = (await referencesTo(tx, "Unit")).filter(({ table }) => !NOT_NEEDING_UNITS.includes(table))
+  const uses = needing.map(
+    ({ table, column }) => Prisma.sql`EXISTS (SELECT FROM ${identifier(table)} WHERE ${identifier(column)} = used.id)`,
+  )
+  const rows = await tx.$queryRaw<
+    unknown[]
+  >`SELECT 1 FROM "Unit" used WHERE name = ${name} AND (${Prisma.join(uses, " OR ")})`
+  return rows.length > 0
 }

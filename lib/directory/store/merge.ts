@@ -23,8 +23,8 @@ async function lockPersons(tx: Tx, personIds: string[]): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Person" WHERE id = ANY(${personIds}) ORDER BY id FOR UPDATE`
 }
 
-/** Passes the rows of one column to the kept person. A row that the kept person has too is taken out, and returned whole. */
-async function passOver(tx: Tx, reference: PersonReference, keptId: string, goneId: string) {
+/** Passes the rows of one column to the kept person or unit. A row that the kept one has too is taken out, and returned whole. */
+export async function passOver(tx: Tx, reference: PersonReference, keptId: string, goneId: string) {
   const table = identifier(reference.table)
   const column = identifier(reference.column)
   const doubled: unknown[] = []

@@ -7,8 +7,10 @@ import { tellOtherEvents } from "@/lib/people/store/shared-details"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
+import { isUnitInUse, referencesTo } from "../queries/references"
 import { unitFor } from "../queries/units"
 import type { oneUnitAsk, unitAsk } from "../schema/asks"
+import { passOver } from "./merge"
 
 const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('units'))`
 
@@ -38,7 +40,7 @@ async function renameUnit(tx: Tx, actor: Actor, before: string, name: string): P
   const [old, other] = await Promise.all([before, name].map((unit) => tx.unit.findUnique({ where: { name: unit } })))
   if (old && !other) await tx.unit.update({ where: { id: old.id }, data: { name } })
   if (old && other) {
-    await tx.standingLink.updateMany({ where: { unitId: old.id }, data: { unitId: other.id } })
+    for (const reference of await referencesTo(tx, "Unit")) await passOver(tx, reference, other.id, old.id)
     await tx.unit.delete({ where: { id: old.id } })
   }
   return accept(null)
@@ -84,12 +86,13 @@ export async function keepUnits(names: readonly string[]): Promise<void> {
   await db().unit.createMany({ data: names.map((name) => ({ name })), skipDuplicates: true })
 }
 
-/** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people. */
+/** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people, unit_in_use. */
 export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitAsk>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     await takeTurn(tx)
     if (!(await unitFor(actor, name, tx))) return refuse({ code: "no_such_unit" })
     if ((await tx.person.count({ where: { unit: name } })) > 0) return refuse({ code: "unit_has_people" })
+    if (await isUnitInUse(tx, name)) return refuse({ code: "unit_in_use" })
     const { id } = await tx.unit.delete({ where: { name } })
     await writeAudit(tx, actor, { action: "directory.unit_delete", subject: { kind: "unit", id, title: name } })
     return accept(null)

@@ -1,5 +1,6 @@
 import { unusedPersons } from "@/lib/events/store/unused-persons"
 import type { Tx } from "@/lib/platform/db"
+import { isUnitInUse } from "../queries/references"
 
 /** Deletes those of these persons whom nothing needs any more. */
 export async function deleteUnusedPersons(tx: Tx, personIds: readonly string[]): Promise<void> {
@@ -9,6 +10,6 @@ export async function deleteUnusedPersons(tx: Tx, personIds: readonly string[]):
 
 /** Deletes a unit that was only taken from its people, once it has none: its name may tell of somebody who was erased. */
 export async function forgetUnusedUnit(tx: Tx, name: string): Promise<void> {
-  if ((await tx.person.count({ where: { unit: name } })) === 0)
+  if ((await tx.person.count({ where: { unit: name } })) === 0 && !(await isUnitInUse(tx, name)))
     await tx.unit.deleteMany({ where: { name, enteredById: "" } })
 }

@@ -12,6 +12,8 @@ export const unusedPersons = (tx: Tx, personIds: readonly string[]): Promise<{ i
       AND NOT EXISTS (SELECT 1 FROM "Driver" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "CarRider" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "CarRequest" WHERE "payerPersonId" = person.id)
+      AND NOT EXISTS (SELECT 1 FROM "FollowUpItem" WHERE "ownerId" = person.id OR "askerId" = person.id)
+      AND NOT EXISTS (SELECT 1 FROM "FollowUpHelper" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "User" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "BookingPerson" WHERE "personId" = person.id)
       AND NOT EXISTS (SELECT 1 FROM "Occupancy" WHERE "subjectKind" = 'PERSON' AND "subjectId" = person.id)

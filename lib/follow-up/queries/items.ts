@@ -1,6 +1,8 @@
 import { z } from "zod"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadFollowUp, SUPERVISOR_ROLES } from "../policy"
 import { mayReadItem } from "../rules/moves"
@@ -58,10 +60,11 @@ function itemOf(row: Prisma.FollowUpItemGetPayload<{ include: typeof ITEM }>): I
   }
 }
 
-function stepOf(row: Prisma.FollowUpStepGetPayload<{ include: typeof STEP }>): ShownStep {
+function stepOf(row: Prisma.FollowUpStepGetPayload<{ include: typeof STEP }>, zone: Zone): ShownStep {
   const { at, announced, itemId, position, ...step } = row
   return {
     ...step,
+    enteredOn: dayOf(at, zone),
     kind: stepKind.parse(row.kind),
     counting: counting.nullable().parse(row.counting),
     unit: row.unit?.name ?? "",
@@ -81,7 +84,8 @@ export async function itemsWhere(tx: Tx, where: Prisma.FollowUpItemWhereInput, s
 export async function wholeItemsWhere(tx: Tx, where: Prisma.FollowUpItemWhereInput): Promise<WholeItem[]> {
   const include = { ...ITEM, steps: { include: STEP, orderBy: { position: "asc" } } } as const
   const rows = await tx.followUpItem.findMany({ where, include, ...BY_NUMBER })
-  return rows.map((row) => ({ ...itemOf(row), steps: row.steps.map(stepOf) }))
+  const { zone } = await officeSettingsOf(tx)
+  return rows.map((row) => ({ ...itemOf(row), steps: row.steps.map((step) => stepOf(step, zone)) }))
 }
 
 export const wholeItem = async (tx: Tx, id: string): Promise<WholeItem | null> =>

@@ -32,7 +32,7 @@ const STATES: Readonly<Record<MoveKind, readonly ItemState[]>> = {
   withdraw: STILL_OPEN,
 }
 /** Of an item that is answered on another page, only that page makes these steps. */
-const OF_ITS_PAGE: readonly MoveKind[] = ["done", "handOver", "withdraw", "assist"]
+const OF_ITS_PAGE: readonly MoveKind[] = ["done", "handOver", "withdraw", "assist", "sendBack", "reopen"]
 const WITHOUT_TEXT: readonly MoveKind[] = ["accept", "close", "handOver", "urge"]
 
 export const helpersThatAre = (who: Who, { helpers }: Pick<Item, "helpers">): Helper[] =>
@@ -68,7 +68,7 @@ export function mayMove(party: Party, who: Who, item: Item, kind: MoveKind): boo
       return inOffice ? item.helpers.length > 0 : helpersThatAre(who, item).length > 0
     case "extend":
     case "declineExtension":
-      return follows(party, who, item) || hasAsked(who, item)
+      return follows(party, who, item) || (hasAsked(who, item) && who.unitId !== item.unitId)
     default:
       return follows(party, who, item)
   }
@@ -84,7 +84,8 @@ export function checkMove(who: Who, item: WholeItem, kind: MoveKind): Outcome<nu
   if (kind === "close" && who.userId !== item.supervisorId)
     return refuse({ code: "item_supervisor_closes", name: item.supervisor })
   if (kind === "close" && isDoer(who, item)) return refuse({ code: "item_own_work" })
-  if (kind === "extend" && who.unitId === null && hasPartIn(who, item)) return refuse({ code: "item_own_extension" })
+  if (kind === "extend" && (who.unitId === null || who.personId !== null) && hasPartIn(who, item))
+    return refuse({ code: "item_own_extension" })
   return accept(null)
 }
 
@@ -95,7 +96,7 @@ export const movesFor = (party: Party, who: Who, item: WholeItem): MoveKind[] =>
       mayMove(party, who, item, kind) &&
       checkMove(who, item, kind).ok &&
       !isMadeElsewhere(item, kind) &&
-      !(kind === "reopen" && (item.state === "done" || (item.state === "withdrawn" && item.answerPath !== ""))),
+      !(kind === "reopen" && item.state === "done"),
   )
 
 type Words = Pick<Move, "text" | "evidence" | "reply"> & { readonly files: number }

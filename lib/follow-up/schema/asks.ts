@@ -62,6 +62,9 @@ export const itemAsk = itemDetails.extend({
   deadline,
 })
 
+/** What the form adds: the visit or the meeting that the item comes from. */
+export const typedItemAsk = itemAsk.extend({ visitId: text(64), meetingId: text(64) })
+
 /** What a noun that opens an item adds. The columns of FollowUpItem say what each means. */
 export const itemDraft = itemAsk.extend({
   sourceId: text(64),

@@ -135,6 +135,8 @@ export type Item = Standing & {
 /** A step as the item's page shows it. */
 export type ShownStep = Step & {
   readonly id: string
+  readonly enteredOn: string
+  readonly imported: boolean
   readonly byName: string
   readonly byUserId: string | null
   readonly byPersonId: string | null
@@ -149,7 +151,7 @@ export type ShownStep = Step & {
 }
 export type WholeItem = Item & { readonly steps: readonly ShownStep[] }
 
-/** The holder of a standing link: a person, or else a unit. */
+/** The holder of a link: a person, a unit, or a person who is the liaison of a unit. */
 export type LinkParty = {
   readonly kind: "link"
   readonly id: string

@@ -15,6 +15,7 @@ export type Books = {
   readonly tx: Tx
   readonly party: Party
   readonly now: Date
+  readonly zone: string
   readonly today: string
   readonly ownDays: OwnDays
   /** The first day for which no circular has gone out. What is entered counts from then on, so that no circular's figures change. */
@@ -26,12 +27,12 @@ export async function openBooks(tx: Tx, party: Party, now: Date): Promise<Books>
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('follow-up'))`
   const { zone, ownDays } = await officeSettingsOf(tx)
   const { _max } = await tx.followUpCircular.aggregate({ where: { issuedAt: { not: null } }, _max: { day: true } })
-  return { tx, party, now, today: dayOf(now, zone), ownDays, openFrom: _max.day ? dayAfter(_max.day, 1) : "" }
+  return { tx, party, now, zone, today: dayOf(now, zone), ownDays, openFrom: _max.day ? dayAfter(_max.day, 1) : "" }
 }
 
 export const latest = (...days: readonly string[]): string => [...days].sort().at(-1) ?? ""
 
-/** The audit log knows the holder of a standing link by name. */
+/** The audit log knows the holder of a link by name. */
 export const actorOf = (party: Party): Actor => (party.kind === "link" ? { kind: "system", name: party.name } : party)
 
 export const auditItem = (

@@ -2,7 +2,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { checkEvidence, evidenceName } from "@/lib/tasks/rules/evidence"
 import type { Books } from "./books"
 
-/** A standing link lives for years, so what it sends is summed over this many days. */
+/** A link lives for years, so what it sends is summed over this many days. */
 const SUMMED_DAYS = 30
 
 /** Keeps files with a step. Refuses as `checkEvidence`. */

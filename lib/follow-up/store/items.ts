@@ -1,16 +1,23 @@
 import type { z } from "zod"
 import { personFor } from "@/lib/directory/queries/person"
+import { eventFor } from "@/lib/events/queries/access"
+import { visibleEvents } from "@/lib/events/queries/list"
+import { isVisit } from "@/lib/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
+import { hasPartIn } from "../rules/doers"
 import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
-import type { ItemDraft, itemAsk, MoveAsk } from "../schema/asks"
+import type { ItemDraft, itemAsk, MoveAsk, typedItemAsk } from "../schema/asks"
 import { type Item, type Party, SUPERVISOR_MOVES, type WholeItem } from "../schema/item"
-import { actorOf, openBooks } from "./books"
+import { actorOf, type Books, openBooks } from "./books"
 import { openItemIn } from "./open-item"
 import { stepIn } from "./step"
+import { remindOfItems } from "./tell"
+
+type TypedItem = z.output<typeof typedItemAsk>
 
 /** Whether the actor may see all of these persons. */
 export async function seesPersons(tx: Tx, actor: Actor, ids: readonly (string | null | undefined)[]): Promise<boolean> {
@@ -18,20 +25,27 @@ export async function seesPersons(tx: Tx, actor: Actor, ids: readonly (string | 
   return true
 }
 
-/** `openItemIn` for those who may. Refusals: not_allowed, no_such_person, and as that. */
+/** Tells those whom a write to an item concerns. */
+async function announced<T extends Item>(books: Books, written: Outcome<T>): Promise<Outcome<T>> {
+  if (written.ok) await remindOfItems(books, { id: written.value.id })
+  return written
+}
+
+/** `openItemIn` for those who may. The unit is told at once. Refusals: not_allowed, no_such_person, and as that. */
 export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Date): Promise<Outcome<Item>> {
   if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
   const persons = [draft.askerId, draft.ownerId, ...(draft.helpers ?? []).map(({ personId }) => personId)]
   if (!(await seesPersons(tx, actor, persons))) return refuse({ code: "no_such_person" })
-  return openItemIn(tx, actor, draft, now)
+  return announced(await openBooks(tx, actor, now), await openItemIn(tx, actor, draft, now))
 }
 
 /**
- * `stepIn` for those who may. Only the office enters a step for an earlier day, or names another approver. Refusals: no_such_item,
+ * `stepIn` for those who may. Only the office names another approver, or enters what others have reported for an earlier day.
+ * Refusals: no_such_item,
  * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
  */
 export async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> {
-  await openBooks(tx, party, now)
+  const books = await openBooks(tx, party, now)
   const found = await itemFor(party, ask.itemId, tx)
   if (!found) return refuse({ code: "no_such_item" })
   const { item, who } = found
@@ -45,13 +59,38 @@ export async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Pro
   if (decides && ask.seen !== undefined && ask.seen !== item.steps.length) return refuse({ code: "changed_meanwhile" })
   if (ask.ownerId !== item.ownerId && !(await seesPersons(tx, actorOf(party), [ask.ownerId])))
     return refuse({ code: "no_such_person" })
-  if (party.kind !== "link") return stepIn(tx, party, item.id, ask, now)
-  const helperId = helpersThatAre(who, item)[0]?.id ?? null
-  return stepIn(tx, party, item.id, { ...ask, helperId, day: undefined, approver: "" }, now)
+  const isOwnWork = hasPartIn(who, item)
+  const byLink = { helperId: helpersThatAre(who, item)[0]?.id ?? null, day: undefined, approver: "" }
+  const entered =
+    party.kind === "link" ? { ...ask, ...byLink } : decides || isOwnWork ? { ...ask, day: undefined } : ask
+  return announced(books, await stepIn(tx, party, item.id, entered, now))
 }
 
-export const openItem = (actor: Actor, ask: z.output<typeof itemAsk>, now: Date): Promise<Outcome<Item>> =>
-  inTransaction((tx) => openItemAs(tx, actor, ask, now))
+type Source = Pick<ItemDraft, "sourceId" | "sourcePath" | "sourceText">
+
+/** The visit or the meeting that was chosen as the source. Refusals: no_such_event, no_such_meeting. */
+async function sourceOf(
+  tx: Tx,
+  actor: Actor,
+  { visitId, meetingId, sourceText }: Partial<TypedItem>,
+): Promise<Outcome<Source>> {
+  if (visitId) {
+    const { event } = (await eventFor(actor, visitId, tx)) ?? {}
+    if (!event || !isVisit(event)) return refuse({ code: "no_such_event" })
+    return accept({ sourceId: visitId, sourcePath: `/visits/${visitId}`, sourceText: sourceText || event.title })
+  }
+  if (!meetingId) return accept({})
+  const meeting = await tx.meeting.findFirst({ where: { id: meetingId, event: visibleEvents(actor) } })
+  if (!meeting) return refuse({ code: "no_such_meeting" })
+  return accept({ sourceId: meetingId, sourcePath: `/meetings/${meetingId}`, sourceText: sourceText || meeting.title })
+}
+
+export const openItem = (actor: Actor, ask: z.output<typeof itemAsk> & Partial<TypedItem>, now: Date) =>
+  inTransaction<Outcome<Item>>(async (tx) => {
+    if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
+    const source = await sourceOf(tx, actor, ask)
+    return source.ok ? openItemAs(tx, actor, { ...ask, ...source.value }, now) : source
+  })
 
 export const moveItem = (party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> =>
   inTransaction((tx) => stepAs(tx, party, ask, now))

@@ -2,6 +2,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
+import { recordWebhooks } from "@/lib/webhooks/store/record"
 import { whoIs, wholeItem } from "../queries/items"
 import { type Due, readDue } from "../rules/deadline"
 import { checkMove, checkWords } from "../rules/moves"
@@ -120,6 +121,7 @@ export async function stepIn(
   })
   const kept = await keepEvidence(books, id, ask.files)
   if (!kept.ok) return kept
+  if (kind === "close") await recordWebhooks(tx, [{ kind: "item.closed", data: { followUpItemId: itemId } }], now)
   const after = await wholeItem(tx, itemId)
   if (!after) throw new Error("The item that was just written is missing.")
   const facts = ({ unit, owner, due }: WholeItem) => ({ unit, owner, dueAt: due })

@@ -49,6 +49,9 @@ export async function dueToErase(now: Date): Promise<Due> {
       UNION ALL SELECT "personId", ${today}::date FROM "BodyMember" JOIN "Body" body ON body.id = "bodyId"
         WHERE body.kind = 'congress' AND category = 'DEPUTY'
       UNION ALL SELECT "personId", day::date FROM "DeputyEntry"
+      UNION ALL SELECT unnest(ARRAY["ownerId", "askerId"]), coalesce("endedOn", ${today})::date FROM "FollowUpItem"
+      UNION ALL SELECT "personId", coalesce("untilOn", "endedOn", ${today})::date
+        FROM "FollowUpHelper" JOIN "FollowUpItem" item ON item.id = "itemId"
       UNION ALL SELECT "personId", date::date FROM "EnteredAttendance"
       UNION ALL SELECT "personId", (at AT TIME ZONE ${zone})::date FROM "AbsenceDecision"
     ), kept AS (SELECT "personId", max(day) + make_interval(months => ${eraseMonths}) AS until FROM uses GROUP BY 1)

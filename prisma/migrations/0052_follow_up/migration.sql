@@ -65,6 +65,7 @@ CREATE TABLE "FollowUpStep" (
     "ownerId" TEXT,
     "ownerName" TEXT NOT NULL DEFAULT '',
     "announced" BOOLEAN NOT NULL DEFAULT false,
+    "imported" BOOLEAN NOT NULL DEFAULT false,
 
     CONSTRAINT "FollowUpStep_pkey" PRIMARY KEY ("id")
 );
@@ -124,10 +125,10 @@ CREATE TABLE "FollowUpCircular" (
 );
 
 -- CreateIndex
-CREATE INDEX "FollowUpItem_state_doneOn_ending_idx" ON "FollowUpItem"("state", "doneOn", "ending");
+CREATE INDEX "FollowUpItem_state_idx" ON "FollowUpItem"("state");
 
 -- CreateIndex
-CREATE INDEX "FollowUpItem_endedOn_id_idx" ON "FollowUpItem"("endedOn", "id");
+CREATE INDEX "FollowUpItem_endedOn_ending_idx" ON "FollowUpItem"("endedOn", "ending");
 
 -- CreateIndex
 CREATE INDEX "FollowUpItem_lookAgainOn_idx" ON "FollowUpItem"("lookAgainOn");

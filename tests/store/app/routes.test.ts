@@ -163,6 +163,7 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /events/[eventId]/people/[participationId]/copy",
       "GET /events/[eventId]/people/export",
       "GET /events/[eventId]/schedule/export/[format]",
+      "GET /follow-up/paper",
       "GET /rooms/week-list/file",
       "GET /suggestions/paper",
       "GET /veterans/paper",

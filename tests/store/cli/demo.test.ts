@@ -24,6 +24,8 @@ import { printDesk } from "@/lib/documents/queries/desk"
 import { dutyFor } from "@/lib/duty/queries"
 import { eventsOf } from "@/lib/events/queries/list"
 import { OFFICE_ID } from "@/lib/events/schema"
+import { ledgerPage } from "@/lib/follow-up/queries/pages"
+import { ledgerView } from "@/lib/follow-up/schema/views"
 import { waitingFor } from "@/lib/inbox/queries/waiting"
 import { troubleFor } from "@/lib/incidents/queries"
 import type { Role, UserActor } from "@/lib/kernel/actor"
@@ -110,6 +112,7 @@ test("the office's pages have something to show", async () => {
     statements: (await statementsFor(actor, {}, now))?.statements,
     cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
+    followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
       fallsShort,

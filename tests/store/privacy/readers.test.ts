@@ -6,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { taskPaperAsk } from "@/lib/tasks/schema"
 import { votePaperAsk } from "@/lib/votes/schema/paper"
+import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-world"
 import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
 import { freshDatabase } from "@/tests/support/database"
@@ -49,6 +50,7 @@ freshDatabase()
 
 /** Places that nobody opens here, with the reason why no secret of an event can stand in them. */
 const NOT_OPENED: Readonly<Record<string, string>> = {
+  "/p/[link]/follow-up": "only the links of the office's container open it; /s/[token]/follow-up is the same page",
   "app/page.tsx": "it only leads elsewhere",
   "app/(office)/rooms/blocks/page.tsx": "it only leads elsewhere",
   "app/(office)/events/[eventId]/cars/page.tsx": "it only leads elsewhere",
@@ -88,6 +90,7 @@ beforeAll(async () => {
   vi.spyOn(clock, "now").mockImplementation(() => later(10))
   await db().session.createMany({ data: Object.values(event.users).map(({ id }) => ({ id, userId: id })) })
   await db().costAccount.create({ data: { eventId: event.params.eventId, meetingClass: 1 } })
+  await makeFollowUpWorld((await db().user.findFirstOrThrow({ where: { role: "ORGANISER" } })).id)
   await db().user.updateMany({ data: { mustChangePassword: false } })
 })
 
@@ -133,6 +136,10 @@ function variantsOf(path: string): Asked[] {
     "/p/[link]/suggestions/[itemId]": [{ params: { itemId: SUGGESTIONS.itemId } }],
     "app/(office)/suggestions/items/[itemId]/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
     "app/(office)/suggestions/items/[itemId]/edit/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "/s/[token]/follow-up": [{ params: { token: event.standingToken } }],
+    "app/(office)/follow-up/items/[itemId]/page.tsx": [{ params: FOLLOW_UP }],
+    "app/(office)/follow-up/items/[itemId]/edit/page.tsx": [{ params: FOLLOW_UP }],
+    "app/(office)/follow-up/circulars/[month]/page.tsx": [{ params: FOLLOW_UP }],
     "/s/[token]/cars": [{ params: { token: event.standingToken } }],
     "/cars/people": [{ search: "q=赵" }],
     "/directory/find": [{ search: "q=赵" }],

@@ -7,6 +7,7 @@ import { coverageInputs } from "./inputs-coverage"
 import { dayInputs } from "./inputs-day"
 import { deputyRecordInputs } from "./inputs-deputy-record"
 import { directoryInputs } from "./inputs-directory"
+import { followUpInputs } from "./inputs-follow-up"
 import { lodgingInputs } from "./inputs-lodging"
 import { materialInputs } from "./inputs-materials"
 import { meetingInputs } from "./inputs-meetings"
@@ -53,6 +54,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...lodgingInputs,
   ...veteranInputs,
   ...suggestionInputs,
+  ...followUpInputs,
   ...meetingInputs,
   ...materialInputs,
   ...minutesInputs,

@@ -10,6 +10,7 @@ import { asOwner } from "../database"
 import { makeCarsWorld } from "./cars-world"
 import { makeDeputyRecordWorld } from "./deputy-record-world"
 import { makeDirectoryWorld } from "./directory-world"
+import { makeFollowUpWorld } from "./follow-up-world"
 import { makeRoomsWorld } from "./rooms-world"
 import { makeSuggestionsWorld } from "./suggestions-world"
 import { makeVeteransWorld } from "./veterans-world"
@@ -280,6 +281,7 @@ export async function makeWorld(): Promise<void> {
   await makeDeputyRecordWorld(ORGANISER)
   await makeCarsWorld()
   await makeSuggestionsWorld(ORGANISER, WORLD.eventId, { personId: WORLD.humanId, name: "代表甲" })
+  await makeFollowUpWorld(ORGANISER)
   await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })
 }

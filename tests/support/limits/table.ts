@@ -23,6 +23,8 @@ import { MOST_CORRECTIONS, MOST_COST_ITEMS, MOST_QUOTAS } from "@/lib/costs/sche
 import { MOST_PICKED } from "@/lib/directory/schema/asks"
 import { MOST_SHIFTS } from "@/lib/duty/store/write"
 import { COMMAND_LIMITS, PAGE_LIMITS } from "@/lib/event-file/rules/bulk"
+import { MOST_IMPORTED_ITEMS } from "@/lib/follow-up/rules/import/fields"
+import { ITEM_LIMITS } from "@/lib/follow-up/schema/asks"
 import { KEPT_PRINTS, MOST_NOTES as MOST_HANDBOOK_NOTES } from "@/lib/handbook/schema"
 import { LONGEST_NOTICE } from "@/lib/holidays/schema"
 import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib/incidents/store/log"
@@ -229,6 +231,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       rows: n`${MOST_TRIPS_AT_ONCE} trips of ${MOST_STOPS} stops; the last ${MOST_CHANGES} of a day can be taken back`,
     },
     { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
+    { input: "A follow-up ledger that is imported", rows: n`${MOST_IMPORTED_ITEMS} items` },
+    {
+      input: "A follow-up item",
+      rows: n`${ITEM_LIMITS.steps} steps, ${ITEM_LIMITS.helpers} helpers, ${ITEM_LIMITS.checkPoints} check points`,
+    },
     { input: "A round", rows: n`${MOST_ROUND_DAYS} days, ${MOST_TEAMS} teams` },
     {
       input: "A motion or a suggestion",

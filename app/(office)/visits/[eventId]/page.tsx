@@ -20,6 +20,7 @@ import { VisitFindings } from "./_components/findings-panel"
 import { LetterPanel } from "./_components/letter-panel"
 import { PeoplePanel } from "./_components/people-panel"
 import { ProgrammePanel } from "./_components/programme-panel"
+import { PromisesPanel } from "./_components/promises-panel"
 import { RidesPanel } from "./_components/rides-panel"
 import { RoomsPanel } from "./_components/rooms-panel"
 
@@ -81,6 +82,7 @@ export default async function VisitPage({ params }: Props) {
           <PeoplePanel desk={desk} side="host" />
         </div>
         <ProgrammePanel desk={desk} />
+        <PromisesPanel actor={actor} eventId={eventId} now={now} />
         <RidesPanel desk={desk} />
         <RoomsPanel desk={desk} />
         <CostsPanel desk={desk} today={today} />

@@ -1,0 +1,230 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { useContext, useState } from "react"
+import type { z } from "zod"
+import { PersonPicker } from "@/components/directory/person-picker"
+import { ActionForm } from "@/components/ui/action-form"
+import { Button } from "@/components/ui/button"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { FieldErrors } from "@/components/ui/refused-fields"
+import { calendarDay } from "@/lib/events/schema"
+import type { ItemChoices } from "@/lib/follow-up/queries/item-page"
+import { ITEM_LIMITS, type typedItemAsk } from "@/lib/follow-up/schema/asks"
+import { type CheckPoint, type Item, itemPath, type SourceKind } from "@/lib/follow-up/schema/item"
+import { changeItemAction, openItemAction } from "../actions"
+import { DueField, PersonOrName, UnitField } from "./fields"
+
+/** The sources that are entered by hand. The others come from their own pages. */
+const TYPED_SOURCES: readonly SourceKind[] = ["instruction", "decision", "visit", "opinion", "plan", "other"]
+const TWO = "grid items-start gap-3 sm:grid-cols-2"
+
+type Typed = Omit<z.input<typeof typedItemAsk>, "deadline"> &
+  Partial<Record<"ownerIds" | "askerIds" | "helperIds" | "helperUnits", string[]>> & {
+    deadline: string
+    helpersDue: string
+  }
+
+type Props = {
+  choices: ItemChoices
+  userId: string
+  /** The item that is changed, and what may be changed of it. */
+  changed?: { item: Item; mayPassOn: boolean; mayCorrectDue: boolean }
+  /** The visit on which the promise was made. */
+  visit?: { id: string; title: string }
+}
+
+function CheckPointFields({ given }: { given: readonly CheckPoint[] }) {
+  const t = useTranslations("followUp")
+  const [count, setCount] = useState(given.length)
+  const error = useContext(FieldErrors).checkPoints
+  return (
+    <>
+      {Array.from({ length: count }, (_, at) => at).map((at) => (
+        <div key={at} className={TWO}>
+          <TextField
+            name={`checkPoints.${at}.day`}
+            type="date"
+            label={t("form.pointDay", { number: at + 1 })}
+            defaultValue={given[at]?.day}
+            hint={at === 0 ? t("form.pointHint") : undefined}
+            error={at === 0 ? error : undefined}
+          />
+          <TextField
+            name={`checkPoints.${at}.text`}
+            label={t("form.pointText", { number: at + 1 })}
+            defaultValue={given[at]?.text}
+            maxLength={ITEM_LIMITS.title}
+          />
+        </div>
+      ))}
+      <div>
+        <Button size="sm" disabled={count >= ITEM_LIMITS.checkPoints} onClick={() => setCount(count + 1)}>
+          {t("form.addPoint")}
+        </Button>
+      </div>
+    </>
+  )
+}
+
+const commonDue = (item?: Item): string => item?.helpers.find(({ due }) => due)?.due ?? ""
+
+function HelperFields({ item }: { item?: Item }) {
+  const t = useTranslations("followUp")
+  const helpers = item?.helpers ?? []
+  const people = helpers.flatMap(({ personId, name }) => (personId ? [{ personId, name, unit: "", post: "" }] : []))
+  const units = helpers.filter(({ unitId }) => unitId).map(({ name }) => name)
+  return (
+    <div className={TWO}>
+      <TextAreaField
+        name="helperUnits"
+        data-lines
+        label={t("form.helperUnits")}
+        hint={t("form.helperUnitsHint")}
+        defaultValue={units.join("\n")}
+      />
+      <div className="flex flex-col gap-3">
+        <PersonPicker name="helperIds" label={t("form.helperPeople")} given={people} />
+        <TextField name="helpersDue" type="date" label={t("form.helpersDue")} defaultValue={commonDue(item)} />
+      </div>
+    </div>
+  )
+}
+
+function SourceFields({ choices, changed, visit }: Props) {
+  const t = useTranslations("followUp")
+  const item = changed?.item
+  const given = item?.sourceKind ?? (visit ? "visit" : "instruction")
+  const [kind, setKind] = useState<string>(given)
+  const kinds = visit || item?.sourceId ? [given] : [...new Set([...TYPED_SOURCES, given])]
+  const meetings = item || (kind !== "opinion" && kind !== "decision") ? [] : choices.meetings
+  return (
+    <div className={TWO}>
+      <SelectField
+        name="sourceKind"
+        label={t("fields.kind")}
+        value={kind}
+        onChange={({ target }) => setKind(target.value)}
+      >
+        {optionsFor(kinds, (each) => t(`sources.${each}`))}
+      </SelectField>
+      <TextField
+        name="sourceText"
+        label={t("fields.source")}
+        hint={t("form.sourceHint")}
+        defaultValue={item?.sourceText ?? visit?.title}
+        maxLength={ITEM_LIMITS.short}
+      />
+      {meetings.length > 0 ? (
+        <SelectField name="meetingId" label={t("form.meeting")}>
+          <option value="">{t("form.noMeeting")}</option>
+          {namedOptions(meetings.map(({ id, title, day }) => ({ id, name: `${day} ${title}` })))}
+        </SelectField>
+      ) : null}
+    </div>
+  )
+}
+
+/** Opens an item, or changes one. Its unit and its deadline change by steps. */
+export function ItemForm(props: Props) {
+  const { choices, userId, changed, visit } = props
+  const { today, ownDays } = choices
+  const t = useTranslations("followUp")
+  const router = useRouter()
+  const item = changed?.item
+  const [id] = useState(() => crypto.randomUUID())
+  const [handedOn, setHandedOn] = useState(item?.handedOn ?? today)
+  const present = item ? [{ id: item.supervisorId, name: item.supervisor }] : []
+  const others =
+    changed && !changed.mayPassOn ? [] : choices.supervisors.filter((user) => user.id !== item?.supervisorId)
+
+  function send({
+    ownerIds,
+    askerIds,
+    helperIds = [],
+    helperUnits = [],
+    helpersDue,
+    checkPoints = [],
+    ...typed
+  }: Typed) {
+    const dueOf = (key: string) => {
+      const known = item?.helpers.find(({ personId, name }) => (personId ?? name) === key)
+      return known && helpersDue === commonDue(item) ? known.due : helpersDue || null
+    }
+    const ask = {
+      ...typed,
+      askerId: askerIds?.[0],
+      checkPoints: checkPoints.filter(({ day, text }) => day || text),
+      helpers: [
+        ...helperUnits.map((unit) => ({ unit, due: dueOf(unit) })),
+        ...helperIds.map((personId) => ({ personId, due: dueOf(personId) })),
+      ],
+    }
+    return item
+      ? changeItemAction({ ...ask, itemId: item.id, revision: item.revision })
+      : openItemAction({ ...ask, id, ownerId: ownerIds?.[0], visitId: visit?.id })
+  }
+
+  return (
+    <ActionForm
+      action={send}
+      fixed={{}}
+      submit={t(item ? "save" : "add")}
+      done={t("saved")}
+      onDone={(made) => router.push(itemPath(made.id))}
+    >
+      <TextField
+        name="title"
+        label={t("fields.title")}
+        defaultValue={item?.title}
+        maxLength={ITEM_LIMITS.title}
+        required
+      />
+      <TextAreaField
+        name="demand"
+        label={t("fields.demand")}
+        defaultValue={item?.demand}
+        maxLength={ITEM_LIMITS.text}
+      />
+      <SourceFields {...props} />
+      <PersonOrName part="asker" given={item && { id: item.askerId, name: item.asker }} />
+      <div className={TWO}>
+        {item ? null : <UnitField units={choices.units} />}
+        <SelectField
+          name="supervisorId"
+          label={t("fields.supervisor")}
+          hint={t("form.supervisorHint")}
+          defaultValue={item?.supervisorId ?? userId}
+        >
+          {namedOptions([...present, ...others])}
+        </SelectField>
+      </div>
+      {item ? null : <PersonOrName part="owner" />}
+      {changed && !changed.mayCorrectDue ? (
+        <p className="m-0 text-ink-2 text-sm">{t("form.bySteps")}</p>
+      ) : (
+        <div className={TWO}>
+          <TextField
+            name="handedOn"
+            type="date"
+            label={t("fields.handedOn")}
+            defaultValue={handedOn}
+            max={today}
+            required
+            onChange={({ target }) => setHandedOn(calendarDay.safeParse(target.value).data ?? today)}
+          />
+          <DueField
+            label={t(item ? "form.correctDue" : "fields.due")}
+            hint={item && t("form.correctDueHint", { day: item.due })}
+            required={!item}
+            context={{ saidOn: handedOn, ownDays }}
+          />
+        </div>
+      )}
+      <HelperFields item={item} />
+      <CheckPointFields given={item?.checkPoints ?? []} />
+    </ActionForm>
+  )
+}

@@ -1,0 +1,74 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { z } from "zod"
+import { encodedLedgerPreview } from "@/lib/follow-up/queries/import"
+import {
+  changeItemAsk,
+  correctStepAsk,
+  moveAsk,
+  oneItemAsk,
+  oneStepAsk,
+  typedItemAsk,
+} from "@/lib/follow-up/schema/asks"
+import { circularAsk, circularRevisionAsk, oneCircularAsk } from "@/lib/follow-up/schema/views"
+import {
+  deleteCircular,
+  draftCircular,
+  issueCircular,
+  recallCircular,
+  saveCircular,
+} from "@/lib/follow-up/store/circulars"
+import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up/store/corrections"
+import { importLedger } from "@/lib/follow-up/store/import"
+import { moveItem, openItem } from "@/lib/follow-up/store/items"
+import { accept } from "@/lib/kernel/outcome"
+import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
+import { importChoices } from "@/lib/sheets/import"
+
+export const openItemAction = timedAction("follow_up.open", typedItemAsk, async (actor, ask, now) => {
+  const opened = await openItem(actor, ask, now)
+  return opened.ok ? accept({ id: opened.value.id }) : opened
+})
+export const moveItemAction = timedAction(
+  "follow_up.move",
+  moveAsk,
+  async (actor, ask, now) => {
+    const moved = await moveItem(actor, ask, now)
+    return moved.ok ? accept(null) : moved
+  },
+  refresh,
+)
+export const changeItemAction = timedAction("follow_up.change", changeItemAsk, changeItem)
+export const deleteItemAction = timedAction("follow_up.delete", oneItemAsk, deleteItem)
+export const correctItemStepAction = timedAction("follow_up.step_correct", correctStepAsk, correctStep, refresh)
+export const removeItemStepAction = timedAction("follow_up.step_remove", oneStepAsk, removeStep, refresh)
+
+export const draftCircularAction = timedAction("follow_up.circular_draft", oneCircularAsk, draftCircular)
+export const saveCircularAction = timedAction("follow_up.circular_save", circularAsk, saveCircular, refresh)
+export const issueCircularAction = timedAction("follow_up.circular_issue", circularRevisionAsk, issueCircular, refresh)
+export const recallCircularAction = timedAction(
+  "follow_up.circular_recall",
+  circularRevisionAsk,
+  recallCircular,
+  refresh,
+)
+export const deleteCircularAction = timedAction("follow_up.circular_delete", circularRevisionAsk, deleteCircular)
+
+const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const preview = runAside("lib/follow-up/queries/import", { encodedLedgerPreview })
+const confirm = runAside("lib/follow-up/store/import", { importLedger }, { writes: true })
+const bytesOf = async (file: File) => ({
+  name: file.name.slice(0, 200),
+  bytes: new Uint8Array(await file.arrayBuffer()),
+})
+
+export const previewItemsAction = timedAction("follow_up.preview", upload, async (actor, ask, now) =>
+  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)
+export const importItemsAction = timedAction(
+  "follow_up.import",
+  upload.extend({ digest: z.string().length(64) }),
+  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)

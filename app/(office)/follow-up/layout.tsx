@@ -1,0 +1,6 @@
+import type { ReactNode } from "react"
+import { PlainFrame } from "../desk-frame"
+
+export default function FollowUpLayout({ children }: { children: ReactNode }) {
+  return <PlainFrame>{children}</PlainFrame>
+}

@@ -1,0 +1,16 @@
+import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
+import { followUpPaperAsk } from "@/lib/follow-up/schema/views"
+import { printFollowUpList, printItemPaper } from "@/lib/follow-up/store/papers"
+import { runAside } from "@/lib/platform/aside"
+import { route } from "@/lib/platform/route"
+
+const printList = runAside("lib/follow-up/store/papers", { printFollowUpList })
+
+/** The ledger, the rates, a digest, a circular, an item's notice or slip, or a file of evidence. */
+export const GET = route({ writes: true }, async (request: Request) => {
+  const ask = followUpPaperAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams)).data
+  if (!ask) return answerWith(request, null)
+  return answerWith(request, (actor, when) =>
+    "id" in ask ? printItemPaper(actor, ask, when) : printList(actor, ask, when),
+  )
+})

@@ -1,0 +1,75 @@
+import { fileAnswer, refusalAnswer } from "@/app/api/events/[eventId]/documents/answer"
+import { OFFICE_ID } from "@/lib/events/schema"
+import { type Holder, ownCount, partyIn } from "@/lib/follow-up/queries/own"
+import { correctStepAsk, moveAsk, oneItemAsk, oneStepAsk } from "@/lib/follow-up/schema/asks"
+import type { LinkParty } from "@/lib/follow-up/schema/item"
+import { type LetterAsk, letterAsk } from "@/lib/follow-up/schema/views"
+import { correctStep, removeStep } from "@/lib/follow-up/store/corrections"
+import { moveItem } from "@/lib/follow-up/store/items"
+import { itemOfPaper, printItemPaper } from "@/lib/follow-up/store/papers"
+import type { DelegateActor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { isStorable } from "@/lib/kernel/storable"
+import { clock } from "@/lib/platform/clock"
+import { delegateForm } from "@/lib/platform/delegate-form"
+import { currentLocale } from "@/lib/platform/i18n"
+import { crashPage } from "../document"
+import { ownItemPage } from "./item-page"
+import { type ItemsReader, itemsPage } from "./list-page"
+
+/** Room for the files of one step over a weak connection, so that one that is too large is refused in words. */
+export const ITEMS_DOOR = { writes: true, bytes: 28 * 2 ** 20, seconds: 300 } as const
+
+async function paperFor(holder: Holder, ask: LetterAsk): Promise<Response> {
+  const isConcerned = (await ownCount(holder)) !== null
+  const party = await partyIn(holder, await itemOfPaper(ask))
+  const printed = isConcerned ? await printItemPaper(party, ask, { now: clock.now() }) : null
+  return printed?.ok ? fileAnswer(printed.value) : refusalAnswer("nothing_to_print", await currentLocale())
+}
+
+/** The list, one item (`?item=`), or a paper or file (`?paper=`). */
+export function answerGet(reader: ItemsReader, request: Request): Promise<Response> {
+  const search = Object.fromEntries(new URL(request.url).searchParams)
+  const paper = letterAsk.safeParse(search).data
+  if (paper) return paperFor(reader.holder, paper)
+  return (search.item ? ownItemPage(reader, search.item, { isSaved: "saved" in search }) : itemsPage(reader)).catch(
+    crashPage,
+  )
+}
+
+type Sender = DelegateActor & { readonly party: LinkParty }
+const saved = async (written: Promise<Outcome<unknown>>): Promise<Outcome<string>> => {
+  const outcome = await written
+  return outcome.ok ? accept("saved") : outcome
+}
+const move = delegateForm("delegate.item_move", moveAsk, ({ party }: Sender, ask) =>
+  saved(moveItem(party, ask, clock.now())),
+)
+const correct = delegateForm("delegate.item_correct", correctStepAsk, ({ party }: Sender, ask) =>
+  saved(correctStep(party, ask, clock.now())),
+)
+const remove = delegateForm("delegate.item_remove", oneStepAsk, ({ party }: Sender, ask) =>
+  saved(removeStep(party, ask, clock.now())),
+)
+
+/** Takes any form of an item's page. One that is refused comes back as it was typed. */
+export async function answerPost(reader: ItemsReader, request: Request): Promise<Response> {
+  const { holder, home } = reader
+  const form = await request.formData().catch(() => new FormData())
+  const typed: Record<string, string> = {}
+  for (const [name, value] of form) if (typeof value === "string") typed[name] = value.replaceAll("\r\n", "\n")
+  const { itemId } = oneItemAsk.safeParse(typed).data ?? {}
+  if (!itemId || !isStorable(itemId)) return new Response(null, { status: 400 })
+  const files = form.getAll("files").filter((file) => file instanceof File && file.size > 0)
+  const party = await partyIn(holder, itemId)
+  const sender: Sender = { kind: "delegate", participationId: holder.id, eventId: OFFICE_ID, name: holder.name, party }
+  const take = typed.kind === "correct" ? correct : typed.kind === "remove" ? remove : move
+  const seen = typed.seen === undefined ? undefined : Number(typed.seen)
+  const outcome = await take(sender, { ...typed, files, seen, dropFileIds: form.getAll("dropFileIds") })
+  if (!outcome.ok)
+    return ownItemPage(reader, itemId, { refused: { refusal: outcome.refusal, typed, hadFiles: files.length > 0 } })
+  return new Response(null, {
+    status: 303,
+    headers: { location: `${home}/follow-up?item=${encodeURIComponent(itemId)}&saved` },
+  })
+}

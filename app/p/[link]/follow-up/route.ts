@@ -1,0 +1,25 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { holderOfDelegate } from "@/lib/follow-up/queries/own"
+import { route } from "@/lib/platform/route"
+import { gonePage } from "../document"
+import type { LinkContext } from "../sub-page"
+import { answerGet, answerPost, ITEMS_DOOR } from "./answers"
+import type { ItemsReader } from "./list-page"
+
+async function readerOf({ params }: LinkContext): Promise<ItemsReader | null> {
+  const { link } = await params
+  const delegate = await delegateByToken(link)
+  const holder = delegate && (await holderOfDelegate(delegate))
+  return holder && { holder, home: `/p/${link}` }
+}
+
+/** The follow-up items of whoever has this personal link of the office. */
+export const GET = route({}, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? answerGet(reader, request) : gonePage()
+})
+
+export const POST = route(ITEMS_DOOR, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? answerPost(reader, request) : gonePage()
+})

@@ -1,0 +1,25 @@
+import { gonePage } from "@/app/p/[link]/document"
+import { answerGet, answerPost, ITEMS_DOOR } from "@/app/p/[link]/follow-up/answers"
+import type { ItemsReader } from "@/app/p/[link]/follow-up/list-page"
+import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
+import { holderOfLink } from "@/lib/follow-up/queries/own"
+import { route } from "@/lib/platform/route"
+
+type Context = { params: Promise<{ token: string }> }
+
+async function readerOf({ params }: Context): Promise<ItemsReader | null> {
+  const { token } = await params
+  const link = await standingLinkByToken(token)
+  return link && { holder: await holderOfLink(link), home: `/s/${token}` }
+}
+
+/** The follow-up items of the unit or the person that has this standing link. */
+export const GET = route({}, async (request: Request, context: Context) => {
+  const reader = await readerOf(context)
+  return reader ? answerGet(reader, request) : gonePage()
+})
+
+export const POST = route(ITEMS_DOOR, async (request: Request, context: Context) => {
+  const reader = await readerOf(context)
+  return reader ? answerPost(reader, request) : gonePage()
+})
