@@ -42,4 +42,9 @@ export type TokenRights = {
 }
 
 /** A program that has shown a token, and the account for which it acts. */
-export type Caller = { readonly actor: UserActor; readonly token: TokenRights }
+export type Caller = {
+  readonly actor: UserActor
+  readonly token: TokenRights
+  /** Whatever is read for this call has every change that was noted before this instant. */
+  readonly asOf: Date
+}

@@ -3,7 +3,7 @@ import { identifier } from "@/lib/directory/queries/references"
 import { visibleEvents } from "@/lib/events/queries/list"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db, PREPARED } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
 import type { Caller, TokenArea } from "@/lib/tokens/schema"
 import { cursorText, readCursor } from "../rules/cursor"
 import type { Listing } from "../schema/common"
@@ -75,13 +75,6 @@ export async function readOne<Row extends Identified>(
   return row ? accept(row) : refuse({ code: "no_such_record" })
 }
 
-/** Milliseconds up to which no change is still to be committed. It must be asked before the rows are read. */
-async function completeUntil(): Promise<number> {
-  const [row] = await db().$queryRaw<{ at: Date }[]>`${PREPARED} SELECT changes_complete_until() AS at`
-  if (!row) throw new Error("no answer")
-  return row.at.getTime()
-}
-
 /** A row, or without one the id of a row that was deleted. */
 type Entry = { id: string; row?: Identified }
 type Wanted = { after: string; take: number; only: string[] | null; filter: unknown }
@@ -136,7 +129,7 @@ export async function readList(
   if (of.may?.(caller.actor) === false) return refuse({ code: "not_allowed" })
   const cursor = readCursor(ask.cursor)
   if (!cursor.ok) return cursor
-  const asOf = cursor.value?.asOf ?? (await completeUntil())
+  const asOf = cursor.value?.asOf ?? caller.asOf.getTime()
   const only = ask.externalId ? [...(await rowIdsOf(caller.actor, of.table, [ask.externalId])).values()] : null
   const wanted = { after: cursor.value?.after ?? "", take: ask.limit + 1, only, filter }
   const entries = await (ask.changedSince

@@ -25,6 +25,7 @@ import { projects } from "./parts/projects"
 import { sessionPapers } from "./parts/session-papers"
 import { suggestions } from "./parts/suggestions"
 import { thisWeek } from "./parts/this-week"
+import { tokens } from "./parts/tokens"
 import { veterans } from "./parts/veterans"
 import { visits } from "./parts/visits"
 import { yearPlan } from "./parts/year-plan"
@@ -53,6 +54,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   neighbours,
   screens,
   yearPlan,
+  tokens,
 ]
 
 /** Deputies are told of a session a month ahead, and its paper is still to be signed. */

@@ -20,7 +20,7 @@ export async function makeOffice(): Promise<Record<string, string>> {
     data: { name: "第一会议室", layouts, venue: { create: { name: "机关大楼" } } },
   })
   const place = await db().place.create({ data: { name: "机关" } })
-  const vehicle = { create: { name: "1号车", kind: "car", seats: 4, licence: "C1" } }
+  const vehicle = { create: { name: "1号车", kind: "SEDAN", seats: 4, licence: "C1" } }
   const times = { startsAt: inDays(-2, "09:00"), endsAt: inDays(-2, "10:00") }
   const trip = await db().trip.create({
     data: { year: 2026, number: 1, vehicle, ...times, metres: 0, state: "CANCELLED" },
