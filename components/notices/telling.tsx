@@ -9,7 +9,7 @@ import { useList } from "@/components/ui/use-list"
 type Told = { readonly toCall: readonly string[] }
 
 /** Says whom no mail has reached. That stays until it is closed. */
-function useToCall(): (result: Told) => void {
+export function useToCall(): (result: Told) => void {
   const t = useTranslations("shell")
   const tell = useToast()
   const list = useList()

@@ -5,8 +5,9 @@ import { hindranceOf } from "../rules/fit"
 import { proposeAllocation } from "../rules/propose"
 import { placementOf } from "../rules/situation"
 import { roomNamer } from "../rules/words"
-import type { adoptAllocationAsk, moveGuestsAsk, Placement, restoreStaysAsk, WayBack } from "../schema/asks"
+import type { adoptAllocationAsk, moveGuestsAsk, Placement, restoreStaysAsk } from "../schema/asks"
 import { inLodging } from "./open"
+import { type StaysChanged, withGuestsTold } from "./tell"
 import { writeBack, writeStays } from "./write"
 
 /** Makes the proposal that was seen the allocation. Refuses changed_meanwhile. */
@@ -14,17 +15,22 @@ export const adoptAllocation = (
   actor: Actor,
   ask: z.output<typeof adoptAllocationAsk>,
   now: Date,
-): Promise<Outcome<WayBack>> =>
+): Promise<Outcome<StaysChanged>> =>
   inLodging(actor, ask.eventId, now, async (open) => {
     const { changes, seen } = proposeAllocation(open.situation, ask.scope)
-    return seen === ask.seen ? writeStays(open, changes) : refuse({ code: "changed_meanwhile" })
+    if (seen !== ask.seen) return refuse({ code: "changed_meanwhile" })
+    return withGuestsTold(open, await writeStays(open, changes))
   })
 
 /**
  * Puts one person into a room or out of it, or exchanges two, each for the nights that they need. Refusals: changed_meanwhile, and
  * those of `writeStays`.
  */
-export const moveGuests = (actor: Actor, ask: z.output<typeof moveGuestsAsk>, now: Date): Promise<Outcome<WayBack>> =>
+export const moveGuests = (
+  actor: Actor,
+  ask: z.output<typeof moveGuestsAsk>,
+  now: Date,
+): Promise<Outcome<StaysChanged>> =>
   inLodging(actor, ask.eventId, now, async (open) => {
     const changes = new Map<string, Placement | null>()
     for (const { participationId, was, roomId, pinned } of ask.moves) {
@@ -39,7 +45,7 @@ export const moveGuests = (actor: Actor, ask: z.output<typeof moveGuestsAsk>, no
       }
       changes.set(participationId, roomId === null ? null : placementOf(guest, roomId, pinned))
     }
-    return writeStays(open, changes)
+    return withGuestsTold(open, await writeStays(open, changes))
   })
 
 /** The way back from `moveGuests` and `adoptAllocation`. */
@@ -47,4 +53,5 @@ export const restoreStays = (
   actor: Actor,
   ask: z.output<typeof restoreStaysAsk>,
   now: Date,
-): Promise<Outcome<WayBack>> => inLodging(actor, ask.eventId, now, (open) => writeBack(open, ask.back))
+): Promise<Outcome<StaysChanged>> =>
+  inLodging(actor, ask.eventId, now, async (open) => withGuestsTold(open, await writeBack(open, ask.back)))

@@ -100,7 +100,12 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
       NOW,
     )
   expect(await move("赵四", first.张三)).toMatchObject({ refusal: { code: "bed_refused", why: "other_sex" } })
-  const back = accepted(await move("王伟", first.张三))
+  const { back, toCall } = accepted(await move("王伟", first.张三))
+  const mails = (await db().outboxMessage.findMany({ where: { kind: "lodging" } })).map(({ payload }) => payload)
+  expect([toCall, mails.find(({ name }) => name === "李龚").text]).toEqual([
+    ["王伟"],
+    expect.stringContaining(`云溪宾馆 ${first.李龚}`),
+  ])
   expect(codeOf(await move("王伟", first.张三))).toBe("changed_meanwhile")
   accepted(await restoreStays(organiser, { eventId, back }, NOW))
   expect(await rooms()).toEqual(first)

@@ -2,6 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
+import { useToCall } from "@/components/notices/telling"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -38,6 +39,7 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
   const t = useTranslations("lodging")
   const words = lodgingWords(t, useLocale())
   const refusalWords = useRefusalWords()
+  const sayToCall = useToCall()
   const [stack, setStack] = useWaysBack()
   const [status, setStatus] = useState({ text: "", refused: false })
   const inRoom = useMemo(() => groupedBy(guests, ({ current }) => current?.roomId), [guests])
@@ -78,8 +80,10 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
     })
     if (!outcome) return false
     setStatus(outcome.ok ? { text, refused: false } : { text: refusalWords(outcome.refusal), refused: true })
-    if (outcome.ok && outcome.value.length > 0) setStack((earlier) => [...earlier, outcome.value])
-    return outcome.ok
+    if (!outcome.ok) return false
+    if (outcome.value.back.length > 0) setStack((earlier) => [...earlier, outcome.value.back])
+    sayToCall(outcome.value)
+    return true
   }
 
   return {
@@ -122,6 +126,7 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
       const outcome = back && !busy && (await restoring.run({ eventId, back }))
       if (!outcome) return
       setStack((earlier) => earlier.slice(0, -1))
+      if (outcome.ok) sayToCall(outcome.value)
       setStatus({ text: outcome.ok ? t("plan.undone") : refusalWords(outcome.refusal), refused: !outcome.ok })
     },
   }

@@ -2,6 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
+import { useToCall } from "@/components/notices/telling"
 import { ActionButton } from "@/components/ui/action-form"
 import type { AllocationScope } from "@/lib/lodging/schema/asks"
 import { useWaysBack } from "../_components/ways-back"
@@ -10,6 +11,7 @@ import { adoptAllocationAction } from "../actions"
 /** Adopts the proposal and returns to the floor plan, where it can be taken back. */
 export function AdoptButton(input: { eventId: string; scope: AllocationScope; seen: string }) {
   const t = useTranslations("lodging")
+  const sayToCall = useToCall()
   const router = useRouter()
   const [, setStack] = useWaysBack()
   return (
@@ -18,7 +20,8 @@ export function AdoptButton(input: { eventId: string; scope: AllocationScope; se
       label={t("proposal.adopt")}
       action={adoptAllocationAction}
       input={input}
-      onDone={(back) => {
+      onDone={({ back, toCall }) => {
+        sayToCall({ toCall })
         setStack((earlier) => [...earlier, back])
         router.replace(`/events/${input.eventId}/lodging`)
       }}
