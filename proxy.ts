@@ -59,6 +59,8 @@ async function officePage(request: NextRequest, next: { request: { headers: Head
   const response = NextResponse.next(next)
   const renewed = await renewedSessionToken(session)
   if (renewed) response.cookies.set(SESSION_COOKIE, renewed, { ...sessionCookieOptions(), maxAge: idleSeconds() })
+  // Told of the cookie, the framework takes it for one that an action has set, and reads the page again after that action.
+  response.headers.delete("x-middleware-set-cookie")
   return response
 }
 
