@@ -11,11 +11,13 @@ const TONES: Record<VisitState, Tone> = {
   cancelled: "neutral",
 }
 
-export function StateBadge({ state }: { state: VisitState }) {
+/** `outgrown`: more come, or it costs more, than was approved. */
+export function StateBadge({ state, outgrown = false }: { state: VisitState; outgrown?: boolean }) {
   const t = useTranslations("visits")
+  const isWanted = outgrown && state === "approved"
   return (
-    <Badge tone={TONES[state]} mark>
-      {t(`states.${state}`)}
+    <Badge tone={isWanted ? "amber" : TONES[state]} mark>
+      {t(`states.${isWanted ? "outgrown" : state}`)}
     </Badge>
   )
 }

@@ -10,6 +10,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { visitFor } from "@/lib/visits/queries/visit"
+import { outgrewApproval } from "@/lib/visits/rules/approval"
 import { daysText } from "@/lib/visits/rules/words"
 import { VISIT_PAPERS } from "@/lib/visits/schema/asks"
 import { StateBadge } from "../state-badge"
@@ -52,7 +53,7 @@ export default async function VisitPage({ params }: Props) {
         lead={
           <>
             {`${t(`kinds.${visit.kind}`)} · ${daysText(event, locale)} `}
-            <StateBadge state={visit.state} />
+            <StateBadge state={visit.state} outgrown={outgrewApproval(visit)} />
           </>
         }
         actions={VISIT_PAPERS.map((paper) => (
