@@ -117,7 +117,7 @@ export async function bench(): Promise<BenchLine[]> {
     const memory = (process.memoryUsage().rss - before) / 2 ** 20
     return [
       ms("Coverage of 3,000 people, queries", warm, 250),
-      ms("Coverage of 3,000 people, queries after an edit", cold, 250, "with all checks of the event"),
+      ms("Coverage of 3,000 people, queries after an edit", cold, 250, "with the whole event read again"),
       ms("Handbook of 3,000 people", printing, 3000),
       { name: "Handbook of 3,000 people: memory that it adds", value: memory, unit: "MB", limit: 400 },
     ]
