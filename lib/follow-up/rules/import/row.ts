@@ -93,7 +93,7 @@ export function readLedgerRow(
   const { title, text: long, short, name } = ITEM_LIMITS
   const texts = {
     number: text("number", 60),
-    title: text("title", title).replace(/\s*\n\s*/g, " "),
+    title: text("title", title).replace(/\s+/g, " "),
     demand: text("demand", long),
     kind: text("kind", short),
     source: text("source", short),
