@@ -46,12 +46,13 @@ function isWith(who: Who, line: Line, day: string): boolean {
   return isAtWork(line.state) && hasPartIn(who, line)
 }
 
-export type MonthClosed = Readonly<Record<Ending, number>> & { readonly month: string }
+export type MonthClosed = Readonly<Record<Ending | "withdrawn", number>> & { readonly month: string }
 
-/** The items that were closed in each month since a day. */
+/** The items that were closed or withdrawn in each month since a day. */
 const closedSince = (day: string): Promise<MonthClosed[]> => db().$queryRaw`
   SELECT left("endedOn", 7) AS month, count(*) FILTER (WHERE ending = 'onTime')::int AS "onTime",
-    count(*) FILTER (WHERE ending = 'extended')::int AS extended, count(*) FILTER (WHERE ending = 'late')::int AS late
+    count(*) FILTER (WHERE ending = 'extended')::int AS extended, count(*) FILTER (WHERE ending = 'late')::int AS late,
+    count(*) FILTER (WHERE ending IS NULL)::int AS withdrawn
   FROM "FollowUpItem" WHERE "endedOn" >= ${day} GROUP BY 1`
 
 /** The ledger as it stands. It reads the open items and counts the year's, so it does not slow down with the years. */
@@ -67,13 +68,14 @@ export async function ledgerPage(actor: Actor, { view, order, q, page }: LedgerV
     closedSince([`${year}-01`, ...months].sort()[0] ?? ""),
   ])
   const current = byUrgency(linesOf(items, today, ownDays), today)
-  const inYear = (ending: Ending): number =>
+  const inYear = (ending: Ending | "withdrawn"): number =>
     closed.filter(({ month }) => month.startsWith(year)).reduce((sum, month) => sum + month[ending], 0)
   const figures: Figures = {
     ...figuresOf({ day: today, lines: current }),
     onTime: inYear("onTime"),
     extended: inYear("extended"),
     late: inYear("late"),
+    withdrawn: inYear("withdrawn"),
   }
   const views = {
     attention: current.filter(
@@ -87,7 +89,8 @@ export async function ledgerPage(actor: Actor, { view, order, q, page }: LedgerV
     figures,
     counts: { attention: views.attention.length, withMe: views.withMe.length, open: views.open.length },
     months: months.map(
-      (month): MonthClosed => closed.find((row) => row.month === month) ?? { month, onTime: 0, extended: 0, late: 0 },
+      (month): MonthClosed =>
+        closed.find((row) => row.month === month) ?? { month, onTime: 0, extended: 0, late: 0, withdrawn: 0 },
     ),
   }
   if (view === "ended" || q !== "") {
