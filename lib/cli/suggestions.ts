@@ -24,7 +24,7 @@ function needLedger(file: string, sheets: readonly SheetInfo[], locale: Locale):
   const [lacking = lackingColumns({ mapping: {} })] = shown.sort((a, b) => a.length - b.length)
   const names = lacking.map((key) => t(`fields.${key}`))
   const values = { columns: listed(names, locale) }
-  throw new InputError("unreadable", { file }, { namespace: "refusals", key: "ledger_lacks_columns", values })
+  throw new InputError("unreadable", { file }, { namespace: "refusals", key: "handling_ledger_lacks_columns", values })
 }
 
 /** Says what was assumed in the rows, or throws InputError for the first row that cannot be read. */

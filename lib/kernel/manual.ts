@@ -42,6 +42,7 @@ export const MANUAL_PAGES = [
   "archive",
   "follow-up",
   "circular",
+  "replies",
   "undo",
   "settings",
   "webhooks",

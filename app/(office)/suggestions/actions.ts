@@ -2,10 +2,12 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
+import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { withReplyGists } from "@/lib/replies/queries/gists"
 import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
 import {
   deskItemAsk,
@@ -61,7 +63,8 @@ export const readSuggestionFileAction = formAction(
 )
 export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextAsk, async (actor, ask) => {
   const locale = await currentLocale()
-  return similarLines(actor, ask, { t: wordsFor(locale, "suggestions"), locale })
+  const lines = await similarLines(actor, ask, { t: wordsFor(locale, "suggestions"), locale })
+  return lines.ok ? accept(await withReplyGists(lines.value, locale)) : lines
 })
 export const saveSuggestionAction = timedAction("suggestions.save", deskItemAsk, saveAtDesk)
 export const deleteSuggestionsAction = timedAction("suggestions.delete", itemsAsk, deleteItems)

@@ -12,6 +12,7 @@ import { route } from "@/lib/platform/route"
 import { ownRounds } from "@/lib/veterans/queries/own"
 import { ownCarCards } from "./own-car-cards"
 import { ownItemsCard } from "./own-items"
+import { ownRepliesCard } from "./own-replies"
 import { OwnRoundCards } from "./own-rounds"
 import { ownSuggestionsCard } from "./own-suggestions"
 
@@ -59,6 +60,7 @@ async function standingPage(token: string): Promise<Response> {
       ) : null}
       {await ownSuggestionsCard(token, link, locale)}
       {await ownItemsCard(token, link, locale)}
+      {await ownRepliesCard(token, link, locale)}
       {await ownCarCards(token, link, locale)}
       <OwnRoundCards token={token} own={await ownRounds(link, clock.now())} locale={locale} />
       {link.personId && (await isDeputy({ id: link.personId })) ? (

@@ -22,6 +22,7 @@ import { neighbours, screens } from "./parts/neighbours"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { projects } from "./parts/projects"
+import { replies } from "./parts/replies"
 import { sessionPapers } from "./parts/session-papers"
 import { suggestions } from "./parts/suggestions"
 import { thisWeek } from "./parts/this-week"
@@ -48,6 +49,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   sessionCosts,
   visits,
   followUpItems,
+  replies,
   suggestions,
   projects,
   deputyRecords,

@@ -20,6 +20,13 @@ export type ReportMap = {
   readonly ways: readonly (readonly (readonly [x: number, y: number])[])[]
 }
 
+/** A chart of horizontal bars, each with its label and its count. */
+export type ReportBars = {
+  readonly kind: "bars"
+  readonly title: string
+  readonly bars: readonly { readonly label: string; readonly count: number }[]
+}
+
 export type ReportBlock =
   /** `aloud`: large, to be read out. `page`: a heading on a new page. */
   | { readonly kind: "heading" | "text" | "aloud" | "page"; readonly text: string }
@@ -59,6 +66,7 @@ export type ReportBlock =
     }
   | ReportTable
   | ReportMap
+  | ReportBars
 
 /** A paper of sentences, tables and signatures (templates/report.typ). As a workbook it has one sheet for each table. */
 export type ReportPaper = {

@@ -43,6 +43,16 @@
   }))
 })
 
+#let bars(part) = block(above: 14pt, breakable: part.bars.len() > 20, {
+  let most = part.bars.map(bar => bar.count).fold(1, calc.max)
+  set text(size: 9.5pt)
+  block(below: 8pt, sticky: true, text(weight: "bold", part.title))
+  grid(
+    columns: (50mm, 1fr), column-gutter: 3mm, row-gutter: 5pt, align: (right + horizon, left + horizon),
+    ..part.bars.map(bar => (bar.label, stack(dir: ltr, spacing: 2mm, rect(width: 105mm * bar.count / most, height: 10pt, fill: rgb("#5b7f9e")), str(bar.count)))).flatten(),
+  )
+})
+
 #let badge(event, card) = box(width: 86mm, height: 56mm, inset: 4mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
   place(top + left, text(size: 8pt, fill: soft, event))
   align(horizon, grid(
@@ -174,6 +184,7 @@
     if part.kind == "certificate" { certificate(part) }
     if part.kind == "sign" { sign(part) }
     if part.kind == "table" { rows-of(part) }
+    if part.kind == "bars" { bars(part) }
     if part.kind == "map" { hall(part) }
   }
 }

@@ -42,7 +42,7 @@ export async function authorOfDelegate(delegate: DelegateActor): Promise<LinkedA
   return place && (await isDeputy(place.personId)) ? { kind, name, eventId, participationId, ...place } : null
 }
 
-async function isMadeAtDesk(linkId: string): Promise<boolean> {
+export async function isMadeAtDesk(linkId: string): Promise<boolean> {
   const { createdById } = await db().standingLink.findUniqueOrThrow({ where: { id: linkId } })
   const maker = await db().user.findUnique({ where: { id: createdById } })
   return maker !== null && atDesk({ kind: "user", id: maker.id, name: maker.displayName, role: maker.role })

@@ -44,6 +44,8 @@ import { clock, followClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { pollsWhere } from "@/lib/polls/queries/polls"
 import { projectsOf } from "@/lib/polls/queries/projects"
+import { yearAtDesk } from "@/lib/replies/queries/pages"
+import { promisesOf } from "@/lib/replies/rules/state"
 import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
 import { screensFor } from "@/lib/screens/queries/screens"
 import { meetingLines } from "@/lib/small-meetings/queries/list"
@@ -113,6 +115,7 @@ test("the office's pages have something to show", async () => {
     cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
     plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
+    promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
       fallsShort,

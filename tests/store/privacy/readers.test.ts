@@ -74,6 +74,12 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "GET /screen/[token]/card": "a picture of one of those seats",
   "GET /year/paper": "a plan belongs to no event; tried in tests/store/year",
   "GET /api/events/[eventId]/documents/archive": "only for those who run the event; tried in tests/store/archive",
+  "GET /p/[link]/replies": "replies belong to no event; tried in tests/store/replies",
+  "GET /s/[token]/replies": "replies belong to no event; tried in tests/store/replies",
+  "GET /s/[token]/handling": "replies belong to no event; tried in tests/store/replies",
+  "GET /s/[token]/handling/[assignmentId]": "replies belong to no event; tried in tests/store/replies",
+  "app/(office)/suggestions/handling/[assignmentId]/page.tsx":
+    "replies belong to no event; tried in tests/store/replies",
   "GET /metrics": "figures of the server",
   "GET /check-in": "an empty page; what a door fetches is tried in tests/store/attendance",
   "app/(office)/rooms/bookings/[bookingId]/page.tsx": "a booking belongs to no event; tried in tests/store/bookings",

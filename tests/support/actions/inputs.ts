@@ -17,6 +17,7 @@ import { noticeInputs } from "./inputs-notices"
 import { otherInputs } from "./inputs-others"
 import { peopleInputs } from "./inputs-people"
 import { readinessInputs } from "./inputs-readiness"
+import { replyInputs } from "./inputs-replies"
 import { roomInputs } from "./inputs-rooms"
 import { seatingInputs } from "./inputs-seating"
 import { smallMeetingInputs } from "./inputs-small-meetings"
@@ -53,6 +54,7 @@ export const ACTION_INPUTS: Readonly<Record<string, Trial>> = {
   ...directoryInputs,
   ...lodgingInputs,
   ...veteranInputs,
+  ...replyInputs,
   ...suggestionInputs,
   ...followUpInputs,
   ...meetingInputs,

@@ -49,6 +49,7 @@ import { LARGEST_FORM } from "@/lib/platform/request-body"
 import * as sheets from "@/lib/platform/xlsx/limits"
 import { MAX_CELLS as MAX_POSTED_CELLS, POSTED_LIMITS } from "@/lib/platform/xlsx/posted-table"
 import { MOST as MOST_WORDING } from "@/lib/proofreading/store"
+import { REPLY_LIMITS } from "@/lib/replies/schema/kinds"
 import { MOST_STEPS } from "@/lib/run-sheet/schema"
 import { MOST_WORDS } from "@/lib/run-sheet/store/edit"
 import { MOST_MARKS } from "@/lib/run-sheet/store/press"
@@ -244,6 +245,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "The plan of a year", rows: n`${YEAR_LIMITS.lines} lines` },
     { input: "Lessons of an event", rows: n`${LESSON_LIMITS.own} added by hand` },
+    {
+      input: "A reply to a suggestion",
+      size: n`${REPLY_LIMITS.text} characters; ${REPLY_LIMITS.reason} for a promise or a reason`,
+    },
+    { input: "An imported ledger of suggestions", rows: n`${REPLY_LIMITS.ledger} items` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
   ],
   Requests: [

@@ -22,6 +22,7 @@ import {
 import type { OwnStep } from "@/lib/suggestions/schema/asks"
 import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/suggestions/schema/item"
 import { htmlPage } from "../document"
+import { itemReplies } from "../replies/item-replies"
 import { CARD, Done, FIELD, Frame, MAIN_BUTTON, PLAIN_BUTTON, Problem, pageWords, refusalText, Section } from "./parts"
 import type { SuggestionsReader } from "./reader"
 import { similarList } from "./similar-list"
@@ -122,6 +123,7 @@ export async function itemPage(
         </Callout>
       ) : null}
       {count ? <Callout tone={isShort ? "amber" : "pine"} title={countWords(count, words)} /> : null}
+      {await itemReplies(item.id, { personId: author.personId, home })}
       <Section title={t("text.version", { version: item.version })}>
         <div className={CARD}>
           <TextParts kind={item.kind} text={item.text} words={words} />

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { replyGists } from "@/lib/replies/queries/gists"
 import { similarForAuthor } from "@/lib/suggestions/queries/similar"
 import { unitWords, type Words } from "@/lib/suggestions/rules/words"
 import type { ItemText } from "@/lib/suggestions/schema/item"
@@ -14,9 +15,18 @@ export async function similarList(
   const similar = await similarForAuthor(author, asked)
   if (similar.length === 0)
     return <p className="m-0 text-ink-2">{words.t(asked.title === "" ? "similar.hint" : "similar.none")}</p>
+  const gists = await replyGists(
+    similar.map(({ id }) => id),
+    words.locale,
+  )
   return similar.map((item) => (
     <ItemCard key={item.id} isBeside item={item} home={home} words={words}>
       {item.state === "handedOver" ? <span className="block text-[0.9em]">{unitWords(item, words)}</span> : null}
+      {gists.get(item.id)?.map((gist) => (
+        <span key={gist} className="mt-1 block border-line border-l-2 pl-2 text-[0.9em]">
+          {gist}
+        </span>
+      ))}
     </ItemCard>
   ))
 }

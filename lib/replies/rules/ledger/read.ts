@@ -64,7 +64,7 @@ function addParts(item: LedgerItem, parts: readonly LedgerPart[], row: number): 
     if (!known) item.parts.push(part)
     else if (JSON.stringify(known) !== JSON.stringify({ ...part, unit: known.unit })) {
       const data = { value: item.number, other: item.row }
-      item.problems.push({ row, field: "number", code: "ledger_rows_differ", severity: "error", data })
+      item.problems.push({ row, field: "number", code: "handling_ledger_rows_differ", severity: "error", data })
     }
   }
 }
@@ -78,7 +78,8 @@ function itemsOfSheet(table: Table, sheet: SheetChoice, today: string): LedgerIt
   const byNumber = new Map<string, LedgerItem>()
   for (const record of records) {
     const { row } = record
-    const number = cellText(record.cells[numberField])
+    // A program that exports numbers may write 12 as 12.0.
+    const number = cellText(record.cells[numberField]).replace(/^(\d{1,9})\.0$/, "$1")
     const title = cellText(record.cells.title)
     if (isNoItem(record, number)) continue
     // Saved as text, merged cells leave the further rows of an item blank.
@@ -95,7 +96,11 @@ function itemsOfSheet(table: Table, sheet: SheetChoice, today: string): LedgerIt
       known.problems.push(...problems)
       continue
     }
-    const fault = isFormula(cells[numberField]) ? "formula_cell" : known ? "ledger_number_twice" : "ledger_no_number"
+    const fault = isFormula(cells[numberField])
+      ? "formula_cell"
+      : known
+        ? "handling_ledger_number_twice"
+        : "handling_ledger_no_number"
     if (known || number === "" || fault === "formula_cell") {
       const data = { value: number, other: known?.row ?? 0 }
       problems.push({ row, field: numberField, code: fault, severity: "error", data })

@@ -36,7 +36,7 @@ export function readLedgerRow(cells: LedgerCells, readDays: DayReader, from: str
     if (saysNotYet(text(field))) return []
     const read = isFormula(cells[field]) ? { problem: "formula_cell" } : readDays(cells[field], earliest)
     if ("problem" in read) return note(field, read.problem) ?? []
-    if (read.assumed) note(field, "ledger_year_assumed", "note", read.days[0])
+    if (read.assumed) note(field, "handling_ledger_year_assumed", "note", read.days[0])
     return read.days
   }
   const { replying, assisting } = unitsOf(cells.units)
@@ -44,18 +44,22 @@ export function readLedgerRow(cells: LedgerCells, readDays: DayReader, from: str
   const handedOn = [...daysIn("handedOn", from)].sort().at(-1) ?? null
   const answers = daysIn("answeredOn", handedOn ?? from)
   const isUnderWay = answers.length > 0 || (replying.length > 0 && text("handedOn") === "")
-  if (isUnderWay && saysNotYet(text("handedOn"))) note("handedOn", "ledger_not_handed")
-  if (handedOn && answers.some((day) => day < handedOn)) note("answeredOn", "ledger_answer_first", "error", handedOn)
+  if (isUnderWay && saysNotYet(text("handedOn"))) note("handedOn", "handling_ledger_not_handed")
+  if (handedOn && answers.some((day) => day < handedOn))
+    note("answeredOn", "handling_ledger_answer_first", "error", handedOn)
   const due = readPeriod(text("dueOn")) ?? daysIn("dueOn", handedOn ?? from)[0] ?? null
-  if (handedOn && typeof due === "string" && due < handedOn) note("dueOn", "ledger_answer_first", "error", handedOn)
+  if (handedOn && typeof due === "string" && due < handedOn)
+    note("dueOn", "handling_ledger_answer_first", "error", handedOn)
   const hard =
     text("hard") === "" ? false : (yesOrNo(text("hard")) ?? (/^(?:疑难|已?延期)$/u.test(text("hard")) || null))
   if (hard === null) note("hard", "unknown_value")
   const replyClass = saysNotYet(text("replyClass"))
     ? null
-    : (classOf(text("replyClass")) ?? note("replyClass", "ledger_class", "warning"))
-  const rating = saysNotYet(text("rating")) ? null : (ratingOf(text("rating")) ?? note("rating", "ledger_rating"))
-  if (rating && saysNotYet(text("answeredOn"))) note("answeredOn", "ledger_rated_unanswered", "warning")
+    : (classOf(text("replyClass")) ?? note("replyClass", "handling_ledger_class", "warning"))
+  const rating = saysNotYet(text("rating"))
+    ? null
+    : (ratingOf(text("rating")) ?? note("rating", "handling_ledger_rating"))
+  if (rating && saysNotYet(text("answeredOn"))) note("answeredOn", "handling_ledger_rated_unanswered", "warning")
   const units = replying.length > 0 ? replying : [""]
   const [firstAnswer = null] = [...answers].sort()
   const parts = units.map((unit, at): LedgerPart => {

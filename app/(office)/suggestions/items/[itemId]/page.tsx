@@ -11,6 +11,7 @@ import { PlainTable } from "@/components/ui/plain-table"
 import { stampOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { withReplyGists } from "@/lib/replies/queries/gists"
 import { type DeskItem, deskItem } from "@/lib/suggestions/queries/pages"
 import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
 import { deskLineOf } from "@/lib/suggestions/rules/desk-steps"
@@ -31,6 +32,7 @@ import { NameLink } from "../../../directory/_components/frame"
 import { DeskSteps } from "../../_components/desk-steps"
 import { SimilarLines } from "../../_components/similar-lines"
 import { planUnitsAction } from "../../actions"
+import { ItemHandling } from "../../handling/_components/item-handling"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("suggestions"))("title") }
@@ -142,6 +144,7 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
       </div>
       <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
         <div className="flex min-w-0 flex-col gap-4">
+          <ItemHandling actor={actor} itemId={itemId} />
           <Panel padded title={t("text.version", { version: item.version })}>
             <TextParts kind={item.kind} text={item.text} words={words} />
             {earlier.map((text) => (
@@ -171,7 +174,7 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
             <Facts found={found} words={words} />
           </Panel>
           <Panel padded title={t("similar.title")}>
-            <SimilarLines lines={similar.ok ? similar.value : []} />
+            <SimilarLines lines={similar.ok ? await withReplyGists(similar.value, words.locale) : []} />
           </Panel>
         </div>
       </div>

@@ -1,0 +1,146 @@
+import { useLocale, useTranslations } from "next-intl"
+import type { ReactNode } from "react"
+import { FormDialog } from "@/components/ui/action-form"
+import { FactList } from "@/components/ui/fact-list"
+import { FileLink } from "@/components/ui/file-link"
+import { Panel } from "@/components/ui/panel"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { HandlingContext } from "@/lib/replies/queries/pages"
+import { promiseFacts, replyFacts, reportFacts } from "@/lib/replies/rules/shown"
+import { keptOn } from "@/lib/replies/rules/state"
+import { type ReplyWords, replyTitle } from "@/lib/replies/rules/words"
+import type { RowAsk } from "@/lib/replies/schema/asks"
+import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/replies/schema/handling"
+import { PromiseActions } from "../_components/promise-actions"
+import { CarryDialog, ReportDialog } from "../_components/promise-dialogs"
+import { RatingDialog, ReplyDialog } from "../_components/reply-dialogs"
+import { carryPromiseAction, removePromiseReportAction, removeRatingAction, removeReplyAction } from "../actions"
+
+type Shown = { handling: Handling; today: string }
+
+const Buttons = ({ children }: { children: ReactNode }) => (
+  <div className="mt-3 flex flex-wrap gap-2 empty:hidden">{children}</div>
+)
+
+/** Removes what was entered by mistake, after asking. */
+export function Removal({
+  label,
+  action,
+  row,
+}: {
+  label: string
+  action: (ask: RowAsk) => Promise<Outcome<unknown>>
+  row: RowAsk
+}) {
+  const t = useTranslations("replies")
+  return (
+    <FormDialog
+      size="sm"
+      tone="quiet"
+      label={label}
+      lead={t("removeLead")}
+      submit={label}
+      done={t("saved")}
+      action={action}
+      fixed={row}
+    />
+  )
+}
+
+function RatingButtons({ handling, rated, today, ofReport }: Shown & { rated: Rated; ofReport?: boolean }) {
+  const t = useTranslations("replies")
+  const row = { assignmentId: handling.id, rowId: rated.id }
+  return (
+    <>
+      <RatingDialog assignmentId={handling.id} rated={rated} today={today} ofReport={ofReport} />
+      {rated.result ? <Removal label={t("rating.remove")} action={removeRatingAction} row={row} /> : null}
+    </>
+  )
+}
+
+function PromisePart({ handling, promise, today, words }: Shown & { promise: ReplyPromise; words: ReplyWords }) {
+  const { t } = words
+  const { id: assignmentId, endedOn, item } = handling
+  const { id, text, dueOn, carriedTo } = promise
+  const given = { assignmentId, promise: { id, text, dueOn, carriedTo } }
+  const last = endedOn === "" ? promise.reports.at(-1) : undefined
+  return (
+    <div className="mt-4 border-line border-t pt-4">
+      <FactList rows={promiseFacts(promise, today, words)} />
+      <Buttons>
+        <PromiseActions handling={handling} promise={promise} today={today} />
+        {carriedTo && endedOn === "" && keptOn(promise) === null ? (
+          <>
+            <CarryDialog {...given} year={carriedTo} />
+            <FormDialog
+              size="sm"
+              tone="quiet"
+              label={t("promise.uncarry")}
+              lead={t("removeLead")}
+              submit={t("promise.uncarry")}
+              action={carryPromiseAction}
+              fixed={{ assignmentId, rowId: id, year: item.year, dueOn }}
+            />
+          </>
+        ) : null}
+      </Buttons>
+      {promise.reports.map((report) => (
+        <div key={report.id} className="mt-3 border-line border-l-2 pl-3">
+          <FactList rows={reportFacts(report, words)} />
+          {report === last ? (
+            <Buttons>
+              <RatingButtons ofReport handling={handling} rated={report} today={today} />
+              {report.result ? null : (
+                <>
+                  <ReportDialog {...given} today={today} report={report} />
+                  <Removal
+                    label={t("promise.removeReport")}
+                    action={removePromiseReportAction}
+                    row={{ assignmentId, rowId: report.id }}
+                  />
+                </>
+              )}
+            </Buttons>
+          ) : null}
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** One reply with its rating, its promise and the reports on that. */
+export function ReplyPanel({ handling, reply, today, classes }: Shown & HandlingContext & { reply: Reply }) {
+  const t = useTranslations("replies")
+  const words = { t, classes, locale: useLocale() }
+  const { id, part, unitName, endedOn } = handling
+  const isOpinion = part === "assisting"
+  const isLatest = endedOn === "" && reply === handling.replies.at(-1)
+  const letter = `/suggestions/handling/paper?reply=${reply.id}`
+  const papers = (
+    <>
+      <FileLink size="sm" href={letter}>
+        {t("letter.pdf")}
+      </FileLink>
+      <FileLink size="sm" href={`${letter}&format=docx`}>
+        {t("letter.docx")}
+      </FileLink>
+    </>
+  )
+  return (
+    <Panel padded title={replyTitle(reply, isOpinion, t)} actions={isOpinion || reply.text === "" ? null : papers}>
+      <FactList rows={replyFacts(reply, isOpinion, words)} />
+      {isLatest ? (
+        <Buttons>
+          {isOpinion ? null : <RatingButtons handling={handling} rated={reply} today={today} />}
+          {reply.result === null || reply.text === "" ? (
+            <ReplyDialog handling={{ id, part, unitName }} classes={classes} today={today} reply={reply} />
+          ) : null}
+          {reply.result ? null : (
+            <Removal label={t("reply.remove")} action={removeReplyAction} row={{ assignmentId: id, rowId: reply.id }} />
+          )}
+        </Buttons>
+      ) : null}
+      {reply.promise ? <PromisePart handling={handling} promise={reply.promise} today={today} words={words} /> : null}
+    </Panel>
+  )
+}

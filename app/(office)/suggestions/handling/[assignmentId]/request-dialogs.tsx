@@ -1,0 +1,80 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useId, useState } from "react"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import type { HandlingRequest } from "@/lib/replies/schema/handling"
+import { REPLY_LIMITS, type RequestKind } from "@/lib/replies/schema/kinds"
+import { decideHandlingRequestAction, enterHandlingRequestAction } from "../actions"
+
+/** Enters a request that a unit has made on paper. */
+export function RequestDialog({ assignmentId, kind }: { assignmentId: string; kind: RequestKind }) {
+  const t = useTranslations("replies")
+  const [rowId, setRowId] = useState(() => crypto.randomUUID())
+  return (
+    <FormDialog
+      label={t(`request.enter.${kind}`)}
+      lead={t(`request.enterLead.${kind}`)}
+      submit={t("save")}
+      done={t("saved")}
+      action={enterHandlingRequestAction}
+      fixed={{ assignmentId, rowId, kind }}
+      onDone={() => setRowId(crypto.randomUUID())}
+    >
+      <TextAreaField name="reason" label={t("request.reason")} required />
+      {kind === "giveBack" ? (
+        <TextField name="proposedUnit" label={t("request.proposedUnit")} maxLength={REPLY_LIMITS.line} />
+      ) : null}
+    </FormDialog>
+  )
+}
+
+type DecisionProps = { assignmentId: string; request: HandlingRequest; units: readonly string[] }
+
+/** Grants a request, or refuses it with a reason. */
+export function DecisionDialogs({ assignmentId, request, units }: DecisionProps) {
+  const t = useTranslations("replies")
+  const listId = useId()
+  const { id: rowId, kind, proposedUnit } = request
+  const common = { size: "sm", done: t("saved"), action: decideHandlingRequestAction } as const
+  return (
+    <>
+      <FormDialog
+        {...common}
+        tone="primary"
+        label={t(`request.grant.${kind}`)}
+        lead={t(`request.grantLead.${kind}`)}
+        submit={t(`request.grant.${kind}`)}
+        fixed={{ assignmentId, rowId, granted: true }}
+      >
+        {kind === "giveBack" ? (
+          <TextField
+            name="unit"
+            list={listId}
+            label={t("request.newUnit")}
+            hint={t("request.newUnitHint")}
+            defaultValue={proposedUnit}
+            maxLength={REPLY_LIMITS.line}
+            autoComplete="off"
+          />
+        ) : null}
+        {kind === "giveBack" ? <CheckField name="addsUnit" label={t("request.addsUnit")} /> : null}
+        <datalist id={listId}>
+          {units.map((name) => (
+            <option key={name} value={name} />
+          ))}
+        </datalist>
+        <TextAreaField name="remark" label={t("request.remark")} />
+      </FormDialog>
+      <FormDialog
+        {...common}
+        label={t("request.refuse")}
+        submit={t("request.refuse")}
+        fixed={{ assignmentId, rowId, granted: false }}
+      >
+        <TextAreaField name="remark" label={t("request.remark")} required />
+      </FormDialog>
+    </>
+  )
+}

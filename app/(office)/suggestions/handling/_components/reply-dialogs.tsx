@@ -1,0 +1,147 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { useState } from "react"
+import { FormDialog } from "@/components/ui/action-form"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { optionsFor } from "@/components/ui/field-group"
+import { classesOf, classText, type ReplyWords } from "@/lib/replies/rules/words"
+import type { Handling, Rated, Reply } from "@/lib/replies/schema/handling"
+import { RATINGS, REPLY_LIMITS } from "@/lib/replies/schema/kinds"
+import { enterRatingAction, enterReplyAction } from "../actions"
+
+const PAIR = "grid gap-3 sm:grid-cols-2"
+
+type ReplyProps = {
+  handling: Pick<Handling, "id" | "part" | "unitName">
+  classes: ReplyWords["classes"]
+  today: string
+  /** The reply that is corrected. */
+  reply?: Reply
+}
+
+/** Enters a unit's reply or opinion from paper, or corrects one. */
+export function ReplyDialog({ handling, classes, today, reply }: ReplyProps) {
+  const t = useTranslations("replies")
+  const words = { t, classes, locale: useLocale() }
+  const [newId, setNewId] = useState(() => crypto.randomUUID())
+  const isOpinion = handling.part === "assisting"
+  const required = reply?.text !== ""
+  const line = (name: "number" | "signedBy" | "contact") => (
+    <TextField
+      name={name}
+      label={t(`reply.${name}`)}
+      defaultValue={reply?.[name]}
+      maxLength={REPLY_LIMITS.line}
+      required={required && name === "signedBy"}
+    />
+  )
+  const letters = [...new Set([...classesOf(classes), ...(reply?.replyClass ? [reply.replyClass] : [])])]
+  return (
+    <FormDialog
+      wide
+      size={reply ? "sm" : undefined}
+      tone={reply ? undefined : "primary"}
+      label={t(reply ? "reply.correct" : isOpinion ? "reply.enterOpinion" : "reply.enter")}
+      lead={t(isOpinion ? "reply.opinionLead" : "reply.enterLead")}
+      submit={t("save")}
+      done={t("saved")}
+      action={enterReplyAction}
+      fixed={{
+        assignmentId: handling.id,
+        replyId: reply?.id ?? newId,
+        revision: reply?.revision,
+        unit: handling.unitName,
+      }}
+      onDone={() => setNewId(crypto.randomUUID())}
+    >
+      <div className={PAIR}>
+        <TextField
+          name="day"
+          type="date"
+          label={t("fields.answeredOn")}
+          defaultValue={reply?.answeredOn ?? today}
+          required
+        />
+        {isOpinion ? null : (
+          <SelectField
+            name="replyClass"
+            label={t("fields.replyClass")}
+            defaultValue={reply?.replyClass ?? ""}
+            required={required}
+          >
+            <option value="">{t("choose")}</option>
+            {optionsFor(letters, (letter) => classText(letter, words))}
+          </SelectField>
+        )}
+      </div>
+      <TextAreaField
+        name="text"
+        rows={8}
+        label={t(isOpinion ? "reply.opinion" : "reply.text")}
+        hint={t("reply.limit", { most: REPLY_LIMITS.text })}
+        defaultValue={reply?.text}
+        required={required}
+      />
+      {isOpinion ? null : (
+        <>
+          <TextAreaField
+            name="promise"
+            rows={2}
+            label={t("promise.text")}
+            hint={t("promise.hint")}
+            defaultValue={reply?.promise?.text}
+          />
+          <div className={PAIR}>
+            <TextField
+              name="promisedBy"
+              type="date"
+              label={t("promise.due")}
+              defaultValue={reply?.promise?.promisedBy}
+            />
+            {line("signedBy")}
+            {line("number")}
+            {line("contact")}
+          </div>
+        </>
+      )}
+    </FormDialog>
+  )
+}
+
+type RatingProps = { assignmentId: string; rated: Rated; today: string; ofReport?: boolean }
+
+/** Enters the first signer's rating from their form on paper, or corrects it. */
+export function RatingDialog({ assignmentId, rated, today, ofReport }: RatingProps) {
+  const t = useTranslations("replies")
+  const choice = (name: "attitude" | "result") => (
+    <SelectField name={name} label={t(`rating.${name}`)} defaultValue={rated[name] ?? ""} required>
+      <option value="">{t("choose")}</option>
+      {optionsFor(RATINGS, (rating) => t(`ratings.${rating}`))}
+    </SelectField>
+  )
+  return (
+    <FormDialog
+      size="sm"
+      label={t(rated.result ? "rating.correct" : "rating.enter")}
+      about={ofReport ? t("promise.report") : undefined}
+      lead={t("rating.enterLead")}
+      submit={t("save")}
+      done={t("saved")}
+      action={enterRatingAction}
+      fixed={{ assignmentId, rowId: rated.id, revision: rated.revision }}
+    >
+      <div className={PAIR}>
+        {ofReport ? null : choice("attitude")}
+        {choice("result")}
+      </div>
+      <TextAreaField
+        name="reason"
+        label={t("rating.reason")}
+        hint={t("rating.reasonHint")}
+        defaultValue={rated.ratingReason}
+      />
+      <TextField name="day" type="date" label={t("rating.day")} defaultValue={rated.ratedOn || today} required />
+    </FormDialog>
+  )
+}

@@ -1,0 +1,55 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { z } from "zod"
+import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
+import { encodedLedgerPreview } from "@/lib/replies/queries/import"
+import {
+  carryAsk,
+  decisionAsk,
+  keyAsk,
+  ratingAsk,
+  replyAsk,
+  reportAsk,
+  requestAsk,
+  rowAsk,
+  yearAsk,
+} from "@/lib/replies/schema/asks"
+import { importLedger } from "@/lib/replies/store/import"
+import { closeAccepted, setKeyLeader } from "@/lib/replies/store/key"
+import { carryPromise, removeReport, reportOnPromise } from "@/lib/replies/store/promises"
+import { rate, removeRating } from "@/lib/replies/store/ratings"
+import { removeReply, saveReply } from "@/lib/replies/store/replies"
+import { askOfDesk, decideRequest, removeRequest } from "@/lib/replies/store/requests"
+import { importChoices } from "@/lib/sheets/import"
+
+export const enterReplyAction = timedAction("replies.reply", replyAsk, saveReply, refresh)
+export const removeReplyAction = timedAction("replies.remove", rowAsk, removeReply, refresh)
+export const enterRatingAction = timedAction("replies.rate", ratingAsk, rate, refresh)
+export const removeRatingAction = timedAction("replies.unrate", rowAsk, removeRating, refresh)
+export const enterHandlingRequestAction = timedAction("replies.ask", requestAsk, askOfDesk, refresh)
+export const decideHandlingRequestAction = timedAction("replies.decide", decisionAsk, decideRequest, refresh)
+export const removeHandlingRequestAction = timedAction("replies.unask", rowAsk, removeRequest, refresh)
+export const enterPromiseReportAction = timedAction("replies.report", reportAsk, reportOnPromise, refresh)
+export const removePromiseReportAction = timedAction("replies.report_remove", rowAsk, removeReport, refresh)
+export const carryPromiseAction = timedAction("replies.carry", carryAsk, carryPromise, refresh)
+export const setKeyLeaderAction = timedAction("replies.key", keyAsk, setKeyLeader, refresh)
+export const closeAcceptedRepliesAction = timedAction("replies.close", yearAsk, closeAccepted, refresh)
+
+const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const preview = runAside("lib/replies/queries/import", { encodedLedgerPreview })
+const confirm = runAside("lib/replies/store/import", { importLedger }, { writes: true })
+const bytesOf = async (file: File) => ({
+  name: file.name.slice(0, 200),
+  bytes: new Uint8Array(await file.arrayBuffer()),
+})
+
+export const previewSuggestionLedgerAction = timedAction("replies.preview", upload, async (actor, ask, now) =>
+  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)
+export const importSuggestionLedgerAction = timedAction(
+  "replies.import",
+  upload.extend({ digest: z.string().length(64) }),
+  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+)

@@ -1,0 +1,16 @@
+import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
+import { runAside } from "@/lib/platform/aside"
+import { route } from "@/lib/platform/route"
+import { letterAsk, yearPaperAsk } from "@/lib/replies/schema/asks"
+import { printReply, printYearPaper } from "@/lib/replies/store/papers"
+
+const printYear = runAside("lib/replies/store/papers", { printYearPaper })
+
+/** A 答复函, or a year's ledger, promises or report. */
+export const GET = route({ writes: true }, async (request: Request) => {
+  const search = Object.fromEntries(new URL(request.url).searchParams)
+  const letter = letterAsk.safeParse(search)
+  if (letter.success) return answerWith(request, (actor, when) => printReply(actor, letter.data, when))
+  const ask = yearPaperAsk.safeParse(search)
+  return answerWith(request, ask.success ? (actor, when) => printYear(actor, ask.data, when) : null)
+})

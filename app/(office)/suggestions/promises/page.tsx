@@ -1,0 +1,82 @@
+import { getLocale, getTranslations } from "next-intl/server"
+import { Badge } from "@/components/ui/badge"
+import { PageHead } from "@/components/ui/page-head"
+import { Panel } from "@/components/ui/panel"
+import { PlainTable } from "@/components/ui/plain-table"
+import { pageOf } from "@/lib/directory/rules/paging"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { yearAtDesk } from "@/lib/replies/queries/pages"
+import { promisesInYear } from "@/lib/replies/rules/figures"
+import { keptOn } from "@/lib/replies/rules/state"
+import { itemText, promiseDueText, promiseStateText, ratingText } from "@/lib/replies/rules/words"
+import { handlingView } from "@/lib/replies/schema/asks"
+import { ListFoot, NameLink, type SearchParams } from "../../directory/_components/frame"
+import { NotAtDesk } from "../_components/not-at-desk"
+import { Aside, handlingPath, YearChoices, YearPapers } from "../handling/_components/parts"
+import { PromiseActions } from "../handling/_components/promise-actions"
+
+const PATH = "/suggestions/promises"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("replies"))("pages.promises") }
+}
+
+export default async function PromisesPage({ searchParams }: { searchParams: SearchParams }) {
+  const actor = await requireActor()
+  const ask = handlingView.parse(await searchParams)
+  const found = await yearAtDesk(actor, ask.year, clock.now())
+  if (!found) return <NotAtDesk />
+  const { year, years, today, classes } = found
+  const t = await getTranslations("replies")
+  const words = { t, classes, locale: await getLocale() }
+  const lines = promisesInYear(found.handlings, year, today)
+  const { skip, take, ...paging } = pageOf(lines.length, ask.page)
+  const rows = lines.slice(skip, skip + take).map(({ handling, promise }) => {
+    const { item, unitName } = handling
+    const report = promise.reports.at(-1)
+    return {
+      key: promise.id,
+      cells: [
+        <div key="promise">
+          <span className="whitespace-pre-line break-words">{promise.text}</span>{" "}
+          {item.year < year ? <Badge tone="blue">{t("promise.broughtFrom", { year: String(item.year) })}</Badge> : null}
+          <Aside>
+            <NameLink href={handlingPath(handling)}>{itemText(item, t)}</NameLink>
+          </Aside>
+        </div>,
+        unitName,
+        promiseDueText(promise, words),
+        report ? (
+          <div key="report">
+            <span className="line-clamp-3 break-words">{`${report.reportedOn} ${report.text}`}</span>
+            <Aside>{ratingText(report, words)}</Aside>
+          </div>
+        ) : (
+          t("promise.noReport")
+        ),
+        <Badge key="state" mark tone={keptOn(promise) ? "pine" : promise.dueOn < today ? "seal" : "neutral"}>
+          {promiseStateText(promise, today, t)}
+        </Badge>,
+        <div key="actions" className="flex flex-wrap gap-1">
+          <PromiseActions handling={handling} promise={promise} today={today} />
+        </div>,
+      ],
+    }
+  })
+  const columns = [t("promise.text"), t("unit"), t("promise.due"), t("promise.latest"), t("state"), t("actions")]
+  return (
+    <>
+      <PageHead
+        title={t("paper.promises", { year: String(year) })}
+        lead={t("promise.lead")}
+        actions={lines.length > 0 ? <YearPapers paper="promises" year={year} /> : null}
+      />
+      <YearChoices path={PATH} year={year} years={years} />
+      <Panel>
+        <PlainTable label={t("pages.promises")} columns={columns} rows={rows} empty={t("promise.none")} />
+        <ListFoot list={{ ...paging, rows }} address={`${PATH}?year=${year}`} />
+      </Panel>
+    </>
+  )
+}

@@ -1,0 +1,39 @@
+import { isOverdue, owesReply, stateOf } from "@/lib/replies/rules/state"
+import { itemText } from "@/lib/replies/rules/words"
+import type { Handling } from "@/lib/replies/schema/handling"
+import { CARD, type LinkWords } from "./link-parts"
+
+type Props = {
+  title: string
+  handlings: readonly Handling[]
+  hrefOf: (handling: Handling) => string
+  words: LinkWords
+}
+
+/** Parts of items under a heading, each leading to its page. */
+export function HandlingCards({ title, handlings, hrefOf, words: { t, today } }: Props) {
+  if (handlings.length === 0) return null
+  return (
+    <section className="flex flex-col gap-2">
+      <h2 className="m-0 font-semibold text-[1em] text-ink-2">{title}</h2>
+      {handlings.map((handling) => {
+        const { id, item, unitName, part, dueOn } = handling
+        const line = [
+          t("import.intake", { year: String(item.year) }),
+          unitName,
+          part !== "alone" && t(`parts.${part}`),
+          item.key && t("key.badge"),
+          t(`states.${stateOf(handling)}`),
+          owesReply(handling) && t("command.due", { due: dueOn }),
+        ]
+        return (
+          <a key={id} href={hrefOf(handling)} className={`block no-underline ${CARD}`}>
+            <span className="block break-words font-semibold text-blue">{itemText(item, t)}</span>
+            <span className="text-ink-2">{line.filter(Boolean).join(" · ")}</span>
+            {isOverdue(handling, today) ? <span className="block font-semibold text-seal">{t("overdue")}</span> : null}
+          </a>
+        )
+      })}
+    </section>
+  )
+}

@@ -1,0 +1,44 @@
+import type { ReactNode } from "react"
+import { repliesToItems } from "@/lib/replies/queries/own"
+import { stateOf } from "@/lib/replies/rules/state"
+import { classText, type ReplyWords } from "@/lib/replies/rules/words"
+import type { Handling } from "@/lib/replies/schema/handling"
+import { Card, LINK, linkWords } from "./link-parts"
+
+/** A unit's latest reply as any reader of the item sees it: without the rating, and without whom to call. */
+function ReplyText({ handling, words }: { handling: Handling; words: ReplyWords }) {
+  const { t } = words
+  const reply = handling.replies.at(-1)
+  if (!reply) return <p className="m-0 text-ink-2">{t("link.notAnswered", { day: handling.dueOn })}</p>
+  return (
+    <>
+      <p className="m-0 text-ink-2">
+        {[reply.answeredOn, reply.replyClass && classText(reply.replyClass, words)].filter(Boolean).join(" · ")}
+      </p>
+      <p className="m-0 whitespace-pre-line break-words">{reply.text || t("reply.fromLedger")}</p>
+      {reply.promise ? (
+        <p className="m-0 whitespace-pre-line break-words">{t("follow.promise", { text: reply.promise.text })}</p>
+      ) : null}
+    </>
+  )
+}
+
+/** On the page of an item that the reader may read: each unit's reply, and for its signers the way to the rating. */
+export async function itemReplies(itemId: string, reader: { personId: string; home: string }): Promise<ReactNode> {
+  const handlings = (await repliesToItems([itemId])).get(itemId) ?? []
+  const words = await linkWords()
+  const { t } = words
+  return handlings.map((handling) => {
+    const place = handling.item.signers.findIndex(({ personId }) => personId === reader.personId)
+    return (
+      <Card key={handling.id} title={t("link.replyOf", { unit: handling.unitName })}>
+        <ReplyText handling={handling} words={words} />
+        {place >= 0 && handling.replies.length > 0 ? (
+          <a href={`${reader.home}/replies?id=${handling.id}`} className={LINK}>
+            {t(place === 0 && stateOf(handling) === "toRate" ? "link.rate" : "link.details")}
+          </a>
+        ) : null}
+      </Card>
+    )
+  })
+}

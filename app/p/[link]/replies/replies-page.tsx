@@ -1,0 +1,167 @@
+import type { ReactNode } from "react"
+import { Choice, Fold, Send } from "@/components/itinerary/form-parts"
+import { optionsFor } from "@/components/ui/field-group"
+import { clock } from "@/lib/platform/clock"
+import { delegateForm } from "@/lib/platform/delegate-form"
+import { ownHandlings } from "@/lib/replies/queries/own"
+import { handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/replies/rules/shown"
+import { awaitsRatingBy, ratableBy, stateOf } from "@/lib/replies/rules/state"
+import { itemText, replyTitle } from "@/lib/replies/rules/words"
+import { ratingAsk } from "@/lib/replies/schema/asks"
+import type { Handling, Rated, SignerActor } from "@/lib/replies/schema/handling"
+import { RATINGS } from "@/lib/replies/schema/kinds"
+import { rate } from "@/lib/replies/store/ratings"
+import { gonePage } from "../document"
+import { HandlingCards } from "./handling-cards"
+import {
+  Card,
+  Hidden,
+  LINK,
+  type LinkWords,
+  LongText,
+  letterAnswer,
+  linkPage,
+  linkWords,
+  type Refused,
+  Shown,
+  seeOther,
+  type Typed,
+  typedIn,
+} from "./link-parts"
+
+/** Whose page it is, and the address of the link that has opened it. */
+export type RepliesReader = { readonly signer: SignerActor; readonly home: string }
+
+type FormProps = {
+  handling: Handling
+  rated: Rated
+  ofReport?: boolean
+  action: string
+  typed?: Typed
+  words: LinkWords
+}
+
+function RatingForm({ handling, rated, ofReport, action, typed, words: { t } }: FormProps) {
+  const choice = (name: "attitude" | "result"): ReactNode => (
+    <Choice name={name} label={t(`rating.${name}`)} value={typed?.[name] ?? rated[name] ?? ""}>
+      <option value="">{t("choose")}</option>
+      {optionsFor(RATINGS, (rating) => t(`ratings.${rating}`))}
+    </Choice>
+  )
+  return (
+    <Fold
+      title={t(rated.result ? "link.changeRating" : "link.rate")}
+      open={rated.result === null || typed !== undefined}
+    >
+      <form method="post" action={action}>
+        <Hidden values={{ assignmentId: handling.id, rowId: rated.id, revision: rated.revision }} />
+        {ofReport ? null : choice("attitude")}
+        {choice("result")}
+        <LongText
+          name="reason"
+          label={t("rating.reason")}
+          hint={t("rating.reasonHint")}
+          value={typed?.reason ?? rated.ratingReason}
+        />
+        <Send>{t("link.sendRating")}</Send>
+      </form>
+    </Fold>
+  )
+}
+
+async function replyPage(
+  { signer, home }: RepliesReader,
+  id: string,
+  done: string | null,
+  refused?: Refused,
+): Promise<Response> {
+  const [handling] = await ownHandlings(signer, id)
+  const words = await linkWords()
+  const { t, today } = words
+  const back = `${home}/replies`
+  if (!handling) return refused ? linkPage({ title: t("link.replies"), back, words, refused }, null) : gonePage()
+  const ratable = ratableBy(handling, signer.personId)
+  const formOf = (rated: Rated, ofReport?: boolean): ReactNode => {
+    const typed = refused?.typed.rowId === rated.id ? refused.typed : undefined
+    return ratable.includes(rated) ? (
+      <RatingForm handling={handling} rated={rated} ofReport={ofReport} action={back} typed={typed} words={words} />
+    ) : null
+  }
+  const isFormShown = ratable.some((rated) => rated.id === refused?.typed.rowId)
+  const isOwn = handling.item.signers.some(({ personId }) => personId === signer.personId)
+  return linkPage(
+    { title: itemText(handling.item, t), back, words, done, refused, isFormShown },
+    <>
+      <Card title={t(`states.${stateOf(handling)}`)}>
+        <Shown facts={handlingFacts(handling, words)} />
+        {isOwn ? (
+          <a href={`${home}/suggestions/${handling.item.id}`} className={LINK}>
+            {t("original")}
+          </a>
+        ) : null}
+      </Card>
+      {handling.replies.toReversed().map((reply) => (
+        <Card key={reply.id} title={replyTitle(reply, false, t)}>
+          <Shown facts={replyFacts(reply, false, words)} />
+          {reply.text ? (
+            <a href={`${back}?reply=${reply.id}`} className={LINK}>
+              {t("letter.pdf")}
+            </a>
+          ) : null}
+          {formOf(reply)}
+          {reply.promise ? <Shown facts={promiseFacts(reply.promise, today, words)} /> : null}
+          {reply.promise?.reports.map((report) => (
+            <div key={report.id} className="mb-2 border-line border-l-2 pl-3">
+              <Shown facts={reportFacts(report, words)} />
+              {formOf(report, true)}
+            </div>
+          ))}
+        </Card>
+      ))}
+    </>,
+  )
+}
+
+async function listPage({ signer, home }: RepliesReader): Promise<Response> {
+  const all = await ownHandlings(signer)
+  const words = await linkWords()
+  const { t } = words
+  const toRate = all.filter((handling) => awaitsRatingBy(handling, signer.personId))
+  const supervised = all.filter(
+    (handling) => !toRate.includes(handling) && handling.item.key?.leaderId === signer.personId,
+  )
+  const others = all.filter((handling) => !toRate.includes(handling) && !supervised.includes(handling))
+  const hrefOf = ({ id }: Handling): string => `${home}/replies?id=${id}`
+  return linkPage(
+    { title: t("link.replies"), back: home, words },
+    <>
+      {all.length === 0 ? <p className="m-0 text-ink-2">{t("link.noReplies")}</p> : null}
+      <HandlingCards title={t("link.toRate")} handlings={toRate} hrefOf={hrefOf} words={words} />
+      <HandlingCards title={t("link.supervised")} handlings={supervised} hrefOf={hrefOf} words={words} />
+      <HandlingCards title={t("link.signed")} handlings={others} hrefOf={hrefOf} words={words} />
+    </>,
+  )
+}
+
+/** The replies to a person's items: their list, one unit's part (`id`), or a 答复函 (`reply`). */
+export async function repliesAnswer(reader: RepliesReader, request: Request): Promise<Response> {
+  const search = new URL(request.url).searchParams
+  const id = search.get("id")
+  return (
+    (await letterAnswer(reader.signer, search)) ??
+    (id === null ? listPage(reader) : replyPage(reader, id, search.get("said")))
+  )
+}
+
+const takeRating = delegateForm("delegate.rate_reply", ratingAsk, (signer: SignerActor, ask) =>
+  rate(signer, ask, clock.now()),
+)
+
+/** Takes a rating. One that is refused comes back as it was typed. */
+export async function takeRatingForm(reader: RepliesReader, request: Request): Promise<Response> {
+  const typed = await typedIn(request)
+  const id = typed.assignmentId ?? ""
+  const outcome = await takeRating(reader.signer, typed)
+  if (outcome.ok) return seeOther(`${reader.home}/replies?id=${id}&said=${outcome.value}`)
+  return replyPage(reader, /^[\w-]+$/.test(id) ? id : "", null, { refusal: outcome.refusal, typed })
+}

@@ -1,0 +1,25 @@
+import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { route } from "@/lib/platform/route"
+import { authorOfDelegate } from "@/lib/suggestions/queries/own"
+import { gonePage } from "../document"
+import type { LinkContext } from "../sub-page"
+import { REPLIES_DOOR } from "./link-parts"
+import { type RepliesReader, repliesAnswer, takeRatingForm } from "./replies-page"
+
+async function readerOf({ params }: LinkContext): Promise<RepliesReader | null> {
+  const { link } = await params
+  const delegate = await delegateByToken(link)
+  const signer = delegate && (await authorOfDelegate(delegate))
+  return signer && { signer, home: `/p/${link}` }
+}
+
+/** The replies to the items of whoever has this personal link. */
+export const GET = route({}, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? repliesAnswer(reader, request) : gonePage()
+})
+
+export const POST = route(REPLIES_DOOR, async (request: Request, context: LinkContext) => {
+  const reader = await readerOf(context)
+  return reader ? takeRatingForm(reader, request) : gonePage()
+})

@@ -1,0 +1,42 @@
+import { gonePage } from "@/app/p/[link]/document"
+import { letterAnswer, REPLIES_DOOR, seeOther, typedIn } from "@/app/p/[link]/replies/link-parts"
+import { clock } from "@/lib/platform/clock"
+import { delegateForm } from "@/lib/platform/delegate-form"
+import { route } from "@/lib/platform/route"
+import { replyAsk, reportAsk, requestAsk, rowAsk } from "@/lib/replies/schema/asks"
+import type { UnitActor } from "@/lib/replies/schema/handling"
+import { reportOnPromise } from "@/lib/replies/store/promises"
+import { saveReply } from "@/lib/replies/store/replies"
+import { askOfDesk, removeRequest } from "@/lib/replies/store/requests"
+import { unitReader } from "../reader"
+import { unitPage } from "./unit-page"
+
+type Context = { params: Promise<{ token: string; assignmentId: string }> }
+
+const FORMS = new Map([
+  ["reply", delegateForm("unit.reply", replyAsk, (unit: UnitActor, ask) => saveReply(unit, ask, clock.now()))],
+  ["request", delegateForm("unit.request", requestAsk, (unit: UnitActor, ask) => askOfDesk(unit, ask, clock.now()))],
+  ["withdraw", delegateForm("unit.withdraw", rowAsk, (unit: UnitActor, ask) => removeRequest(unit, ask, clock.now()))],
+  ["report", delegateForm("unit.report", reportAsk, (unit: UnitActor, ask) => reportOnPromise(unit, ask, clock.now()))],
+])
+
+/** One item of the unit that has this standing link, or with `reply` its 答复函. */
+export const GET = route({}, async (request: Request, { params }: Context) => {
+  const { token, assignmentId } = await params
+  const reader = await unitReader(token)
+  if (!reader) return gonePage()
+  const search = new URL(request.url).searchParams
+  return (await letterAnswer(reader.unit, search)) ?? unitPage(reader, assignmentId, search.get("said"))
+})
+
+/** Takes any form of that page. */
+export const POST = route(REPLIES_DOOR, async (request: Request, { params }: Context) => {
+  const { token, assignmentId } = await params
+  const reader = await unitReader(token)
+  const typed = await typedIn(request)
+  const take = FORMS.get(typed.form?.split(":")[0] ?? "")
+  if (!reader || !take) return gonePage()
+  const outcome = await take(reader.unit, { ...typed, assignmentId })
+  if (!outcome.ok) return unitPage(reader, assignmentId, null, { refusal: outcome.refusal, typed })
+  return seeOther(`${reader.home}/handling/${assignmentId}?said=${outcome.value}`)
+})

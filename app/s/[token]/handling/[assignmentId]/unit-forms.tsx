@@ -1,0 +1,125 @@
+import { FIELD, Hidden, LABEL, type LinkWords, LongText, type Typed } from "@/app/p/[link]/replies/link-parts"
+import { Choice, Fold, Line, Send } from "@/components/itinerary/form-parts"
+import { optionsFor } from "@/components/ui/field-group"
+import { newId } from "@/lib/platform/new-id"
+import { classesOf, classText } from "@/lib/replies/rules/words"
+import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/replies/schema/handling"
+import { REPLY_LIMITS, type RequestKind } from "@/lib/replies/schema/kinds"
+
+/** `typedFor` gives what was typed into the form of this key, if that was refused. The key is sent as `form`, its kind first. */
+export type UnitForms = { handling: Handling; words: LinkWords; typedFor: (key: string) => Typed | undefined }
+
+/** A new reply or opinion, or the correction of `reply`. */
+export function replyForm({ handling, words, typedFor }: UnitForms, reply?: Reply) {
+  const { t, classes } = words
+  const form = `reply:${reply?.id ?? ""}`
+  const typed = typedFor(form)
+  const isOpinion = handling.part === "assisting"
+  const line = (name: "number" | "signedBy" | "contact") => (
+    <Line
+      name={name}
+      label={t(`reply.${name}`)}
+      value={typed?.[name] ?? reply?.[name] ?? ""}
+      max={REPLY_LIMITS.line}
+      required={name === "signedBy"}
+    />
+  )
+  const title = t(reply ? "reply.correct" : isOpinion ? "link.opine" : "link.reply")
+  return (
+    <Fold title={title} open={!reply || typed !== undefined}>
+      <form method="post">
+        <Hidden values={{ form, replyId: reply?.id ?? newId(), revision: reply?.revision, unit: handling.unitName }} />
+        {isOpinion ? null : (
+          <Choice name="replyClass" label={t("fields.replyClass")} value={typed?.replyClass ?? reply?.replyClass ?? ""}>
+            <option value="">{t("choose")}</option>
+            {optionsFor(classesOf(classes), (letter) => classText(letter, words))}
+          </Choice>
+        )}
+        <LongText
+          required
+          name="text"
+          rows={10}
+          label={t(isOpinion ? "reply.opinion" : "reply.text")}
+          hint={t("reply.limit", { most: REPLY_LIMITS.text })}
+          value={typed?.text ?? reply?.text ?? ""}
+        />
+        {isOpinion ? null : (
+          <>
+            <LongText
+              name="promise"
+              label={t("promise.text")}
+              hint={t("promise.hint")}
+              value={typed?.promise ?? reply?.promise?.text ?? ""}
+            />
+            <label className="mb-2 block">
+              <span className={LABEL}>{t("promise.due")}</span>
+              <input
+                type="date"
+                name="promisedBy"
+                defaultValue={typed?.promisedBy ?? reply?.promise?.promisedBy}
+                className={FIELD}
+              />
+            </label>
+            {line("signedBy")}
+            {line("number")}
+            {line("contact")}
+          </>
+        )}
+        <Send>{t(isOpinion ? "link.sendOpinion" : "link.sendReply")}</Send>
+      </form>
+    </Fold>
+  )
+}
+
+export function requestForm({ handling, words: { t }, typedFor }: UnitForms, kind: RequestKind) {
+  const form = `request:${kind}`
+  const typed = typedFor(form)
+  return (
+    <Fold key={kind} title={t(`request.${kind}`)} open={typed !== undefined}>
+      <form method="post">
+        <Hidden values={{ form, kind, rowId: newId() }} />
+        <p className="m-0 mb-2 text-ink-2">{t("link.requestLead", { kind, day: handling.giveBackBy })}</p>
+        <LongText required name="reason" label={t("request.reason")} value={typed?.reason ?? ""} />
+        {kind === "giveBack" ? (
+          <Line
+            name="proposedUnit"
+            label={t("request.proposedUnit")}
+            value={typed?.proposedUnit ?? ""}
+            max={REPLY_LIMITS.line}
+          />
+        ) : null}
+        <Send>{t("link.sendRequest")}</Send>
+      </form>
+    </Fold>
+  )
+}
+
+/** A new report on a promise, or the correction of `report`. */
+export function reportForm({ words: { t }, typedFor }: UnitForms, promise: ReplyPromise, report?: PromiseReport) {
+  const form = `report:${report?.id ?? promise.id}`
+  const typed = typedFor(form)
+  return (
+    <div className="mt-2">
+      <Fold title={t(report ? "promise.correctReport" : "link.report")} open={typed !== undefined}>
+        <form method="post">
+          <Hidden values={{ form, promiseId: promise.id, rowId: report?.id ?? newId(), revision: report?.revision }} />
+          <Choice
+            name="progress"
+            label={t("promise.progress")}
+            value={typed?.progress ?? (report?.isKept ? "kept" : "underWay")}
+          >
+            {optionsFor(["underWay", "kept"], (progress) => t(`promise.progresses.${progress}`))}
+          </Choice>
+          <LongText
+            required
+            name="text"
+            rows={5}
+            label={t("promise.report")}
+            value={typed?.text ?? report?.text ?? ""}
+          />
+          <Send>{t("link.sendReport")}</Send>
+        </form>
+      </Fold>
+    </div>
+  )
+}

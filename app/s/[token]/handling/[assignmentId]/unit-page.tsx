@@ -1,0 +1,153 @@
+import type { ReactNode } from "react"
+import { gonePage } from "@/app/p/[link]/document"
+import { Card, Hidden, LINK, linkPage, linkWords, type Refused, Shown } from "@/app/p/[link]/replies/link-parts"
+import { Fold, Send } from "@/components/itinerary/form-parts"
+import { countStepText } from "@/lib/office/rules/count-words"
+import { wordsFor } from "@/lib/platform/messages"
+import { type UnitHandling, unitHandling } from "@/lib/replies/queries/own"
+import { type Facts, handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/replies/rules/shown"
+import { keptOn, owesReply, possibleRequests, stateOf, waitingRequest } from "@/lib/replies/rules/state"
+import { itemText, replyTitle, requestLines } from "@/lib/replies/rules/words"
+import type { Reply } from "@/lib/replies/schema/handling"
+import { partWords } from "@/lib/suggestions/rules/words"
+import { TEXT_PARTS } from "@/lib/suggestions/schema/item"
+import type { UnitReader } from "../reader"
+import { replyForm, reportForm, requestForm, type UnitForms } from "./unit-forms"
+
+function itemCards({ handling, text, phone, others }: UnitHandling, { words }: UnitForms): ReactNode {
+  const { t, locale } = words
+  const office = wordsFor(locale, "office")
+  const theirs = { t: wordsFor(locale, "suggestions"), locale }
+  const written: Facts = TEXT_PARTS.filter((part) => text[part] !== "").map((part) => [
+    partWords(handling.item.kind, part, theirs),
+    text[part],
+  ])
+  const steps = owesReply(handling) ? handling.steps.map((step) => countStepText(office, step, locale)) : []
+  return (
+    <>
+      <Card title={t(`states.${stateOf(handling)}`)}>
+        <Shown facts={handlingFacts(handling, words)} />
+        {steps.length > 0 ? (
+          <details>
+            <summary className="py-2 text-blue">{office("count.how")}</summary>
+            <p className="m-0 whitespace-pre-line text-ink-2">{steps.join("\n")}</p>
+          </details>
+        ) : null}
+        {phone ? (
+          <a href={`tel:${phone}`} className={LINK}>
+            {t("link.call", { phone })}
+          </a>
+        ) : null}
+      </Card>
+      {written.length > 0 ? (
+        <Card title={t("link.original")}>
+          <Shown facts={written} />
+        </Card>
+      ) : null}
+      {others.length > 0 ? (
+        <Card title={t("otherUnits")}>
+          <Shown
+            facts={others.map(({ unitName, part, opinion, dueOn }) => [
+              `${unitName} · ${t(`parts.${part}`)}`,
+              opinion ?? (handling.part === "lead" && owesReply(handling) ? t("link.noOpinion", { day: dueOn }) : ""),
+            ])}
+          />
+        </Card>
+      ) : null}
+    </>
+  )
+}
+
+function replyCard(forms: UnitForms, reply: Reply): ReactNode {
+  const { handling, words } = forms
+  const { t, today } = words
+  const { promise } = reply
+  const isOpinion = handling.part === "assisting"
+  const lastReport = promise?.reports.at(-1)
+  return (
+    <Card key={reply.id} title={replyTitle(reply, isOpinion, t)}>
+      <Shown facts={replyFacts(reply, isOpinion, words)} />
+      {isOpinion || reply.text === "" ? null : (
+        <p className="m-0 mb-2">
+          <a href={`?reply=${reply.id}`} className={LINK}>
+            {t("letter.pdf")}
+          </a>
+          <a href={`?reply=${reply.id}&format=docx`} className={LINK}>
+            {t("letter.docx")}
+          </a>
+        </p>
+      )}
+      {reply.result === null ? replyForm(forms, reply) : null}
+      {promise ? <Shown facts={promiseFacts(promise, today, words)} /> : null}
+      {promise?.reports.map((report) => (
+        <div key={report.id} className="mb-2 border-line border-l-2 pl-3">
+          <Shown facts={reportFacts(report, words)} />
+          {report === lastReport && report.result === null ? reportForm(forms, promise, report) : null}
+        </div>
+      ))}
+      {promise && !keptOn(promise) ? reportForm(forms, promise) : null}
+    </Card>
+  )
+}
+
+function requestsCard({ handling, words: { t } }: UnitForms): ReactNode {
+  const waiting = waitingRequest(handling)
+  if (handling.requests.length === 0) return null
+  return (
+    <Card title={t("request.title")}>
+      {handling.requests.map((request) => (
+        <p key={request.id} className="m-0 whitespace-pre-line break-words py-1">
+          {requestLines(request, t).join("\n")}
+        </p>
+      ))}
+      {waiting ? (
+        <Fold title={t("link.withdraw")}>
+          <form method="post">
+            <Hidden values={{ form: "withdraw", rowId: waiting.id }} />
+            <Send>{t("link.confirmWithdraw")}</Send>
+          </form>
+        </Fold>
+      ) : null}
+    </Card>
+  )
+}
+
+/** One item as its unit reads and answers it. A form that was refused comes back as it was typed. */
+export async function unitPage(
+  { unit, home }: UnitReader,
+  id: string,
+  done: string | null,
+  refused?: Refused,
+): Promise<Response> {
+  const found = await unitHandling(unit, id)
+  const words = await linkWords()
+  const { t, today } = words
+  const back = `${home}/handling`
+  if (!found) return refused ? linkPage({ title: t("link.handling"), back, words, refused }, null) : gonePage()
+  const { handling } = found
+  const shownForms = new Set<string | undefined>()
+  const typedFor: UnitForms["typedFor"] = (key) => {
+    shownForms.add(key)
+    return refused?.typed.form === key ? refused.typed : undefined
+  }
+  const forms = { handling, words, typedFor }
+  const state = stateOf(handling)
+  const requests = possibleRequests(handling).filter((kind) => kind !== "giveBack" || today <= handling.giveBackBy)
+  const isTooLate = possibleRequests(handling).length > requests.length
+  const content = (
+    <>
+      {itemCards(found, forms)}
+      {requestsCard(forms)}
+      {handling.replies.map((reply) => replyCard(forms, reply))}
+      {state === "handling" || state === "again" || state === "moot" ? replyForm(forms) : null}
+      {requests.map((kind) => requestForm(forms, kind))}
+      {isTooLate ? (
+        <p className="m-0 text-ink-2">
+          {wordsFor(words.locale, "refusals")("give_back_late", { day: handling.giveBackBy })}
+        </p>
+      ) : null}
+    </>
+  )
+  const isFormShown = shownForms.has(refused?.typed.form)
+  return linkPage({ title: itemText(handling.item, t), back, words, done, refused, isFormShown }, content)
+}

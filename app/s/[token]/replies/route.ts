@@ -1,0 +1,26 @@
+import { gonePage } from "@/app/p/[link]/document"
+import { REPLIES_DOOR } from "@/app/p/[link]/replies/link-parts"
+import { type RepliesReader, repliesAnswer, takeRatingForm } from "@/app/p/[link]/replies/replies-page"
+import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
+import { route } from "@/lib/platform/route"
+import { signerOfLink } from "@/lib/replies/queries/access"
+
+type Context = { params: Promise<{ token: string }> }
+
+async function readerOf({ params }: Context): Promise<RepliesReader | null> {
+  const { token } = await params
+  const link = await standingLinkByToken(token)
+  const signer = link && (await signerOfLink(link))
+  return signer && { signer, home: `/s/${token}` }
+}
+
+/** The replies to the items of the person who has this standing link. */
+export const GET = route({}, async (request: Request, context: Context) => {
+  const reader = await readerOf(context)
+  return reader ? repliesAnswer(reader, request) : gonePage()
+})
+
+export const POST = route(REPLIES_DOOR, async (request: Request, context: Context) => {
+  const reader = await readerOf(context)
+  return reader ? takeRatingForm(reader, request) : gonePage()
+})

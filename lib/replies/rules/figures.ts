@@ -1,0 +1,87 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Handling, ReplyPromise } from "../schema/handling"
+import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
+import { isOverdue, isRejected, isReplying, keptOn, promisesOf, ratingIn, standsInYear } from "./state"
+
+export type Bar<Key> = { readonly key: Key; readonly count: number }
+export type PromiseLine = { readonly handling: Handling; readonly promise: ReplyPromise }
+export type UnitFigures = Record<"handed" | "answered" | "inTime" | "overdue" | "satisfied" | "again", number>
+
+/** The figures of a year's report. Items count once; replies count once for each unit that replies, by its latest. */
+export type YearFigures = {
+  readonly items: Record<"all" | "motions" | "answered" | "givenBack", number>
+  readonly replies: UnitFigures & { readonly rated: number }
+  readonly bySubject: readonly Bar<string>[]
+  readonly byUnit: readonly (UnitFigures & { readonly unit: string })[]
+  /** The key null: no class was given, or no rating. */
+  readonly byClass: readonly Bar<ReplyClass | null>[]
+  readonly byRating: readonly Bar<Rating | null>[]
+  readonly promises: Record<"all" | "brought" | "kept" | "open", number>
+  readonly keyItems: readonly Handling[]
+  readonly overdue: readonly Handling[]
+}
+
+/** The ledger of promises of a year: its own, and those brought forward. */
+export const promisesInYear = (handlings: readonly Handling[], year: number, today: string): PromiseLine[] =>
+  handlings
+    .filter(isReplying)
+    .flatMap((handling) => promisesOf(handling).map((promise) => ({ handling, promise })))
+    .filter(({ handling, promise }) => standsInYear(promise, handling.item.year, year, today))
+
+const countOf = <T>(all: readonly T[], holds: (each: T) => unknown): number => all.filter(holds).length
+
+const latestRating = ({ replies }: Handling): Rating | null => {
+  const last = replies.at(-1)
+  return last ? ratingIn(last) : null
+}
+
+const unitFigures = (handlings: readonly Handling[], today: string): UnitFigures => ({
+  handed: handlings.length,
+  answered: countOf(handlings, ({ replies }) => replies.length > 0),
+  inTime: countOf(handlings, ({ replies: [first] }) => first && first.answeredOn <= first.dueOn),
+  overdue: countOf(handlings, (handling) => isOverdue(handling, today)),
+  satisfied: countOf(handlings.map(latestRating), (rating) => rating !== null && rating !== "dissatisfied"),
+  again: countOf(handlings, ({ replies }) => replies.some(isRejected)),
+})
+
+/** `all`: the parts of the year's items, and of earlier ones that have a promise. */
+export function yearFigures(all: readonly Handling[], year: number, today: string): YearFigures {
+  const ofYear = all.filter(({ item }) => item.year === year && !item.isWithdrawn)
+  const replying = ofYear.filter(isReplying)
+  const answered = replying.filter(({ replies }) => replies.length > 0)
+  const items = [...groupedBy(replying, ({ item }) => item.id).values()]
+  const givenBack = ofYear.filter(({ requests }) =>
+    requests.some(({ kind, decision }) => kind === "giveBack" && decision === "granted"),
+  )
+  const promises = promisesInYear(all, year, today)
+  const kept = countOf(promises, ({ promise }) => keptOn(promise))
+  const barsOf = <Key>(keys: readonly Key[], keyOf: (handling: Handling) => Key | null): Bar<Key | null>[] =>
+    [...keys, null]
+      .map((key) => ({ key, count: countOf(answered, (handling) => keyOf(handling) === key) }))
+      .filter(({ count }) => count > 0)
+  return {
+    items: {
+      all: items.length,
+      motions: countOf(items, ([first]) => first?.item.kind === "motion"),
+      answered: countOf(items, (parts) => parts.every(({ replies }) => replies.length > 0)),
+      givenBack: new Set(givenBack.map(({ item }) => item.id)).size,
+    },
+    replies: { ...unitFigures(replying, today), rated: countOf(replying, latestRating) },
+    bySubject: [...groupedBy(items, ([first]) => first?.item.subject ?? "")]
+      .map(([key, some]) => ({ key, count: some.length }))
+      .sort((a, b) => b.count - a.count),
+    byUnit: [...groupedBy(replying, ({ unitName }) => unitName)]
+      .map(([unit, some]) => ({ unit, ...unitFigures(some, today) }))
+      .sort((a, b) => b.handed - a.handed),
+    byClass: barsOf(REPLY_CLASSES, ({ replies }) => replies.at(-1)?.replyClass ?? null),
+    byRating: barsOf(RATINGS, latestRating),
+    promises: {
+      all: promises.length,
+      brought: countOf(promises, ({ handling }) => handling.item.year < year),
+      kept,
+      open: promises.length - kept,
+    },
+    keyItems: replying.filter(({ item }) => item.key),
+    overdue: replying.filter((handling) => isOverdue(handling, today)),
+  }
+}

@@ -1,0 +1,137 @@
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { handlingsWhere } from "../queries/handlings"
+import { owesReply, waitingRequest } from "../rules/state"
+import { classesOf } from "../rules/words"
+import type { ReplyAsk, RowAsk } from "../schema/asks"
+import type { HandlingActor, Reply } from "../schema/handling"
+import { PROMISING_CLASS, REPLY_LIMITS } from "../schema/kinds"
+import { correctDeadline, dropPromise, followPromise, followReply } from "./follow"
+import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling } from "./open"
+import { tellAbout } from "./tell"
+
+const WRITTEN = ["replyClass", "text", "number", "signedBy", "contact"] as const
+
+/** An opinion has neither a class nor a promise, whatever its form has sent. */
+const forPart = ({ handling }: OpenHandling, ask: ReplyAsk): ReplyAsk =>
+  handling.part === "assisting" ? { ...ask, replyClass: "", promise: "", promisedBy: "" } : ask
+
+const saysTheSame = (known: Reply, ask: ReplyAsk): boolean =>
+  WRITTEN.every((field) => (known[field] ?? "") === ask[field]) &&
+  (known.promise?.text ?? "") === ask.promise &&
+  (ask.promise === "" || known.promise?.promisedBy === ask.promisedBy) &&
+  (ask.day === "" || ask.day === known.answeredOn)
+
+/** Refusals: reply_class_missing, reply_signer_missing, reply_promise_missing, reply_promise_day, and those of `checkTexts`. */
+function checkReply({ handling, settings }: OpenHandling, ask: ReplyAsk, day: string, known?: Reply): Outcome<null> {
+  // A reply that is known only from a ledger can be corrected without its text.
+  const isBare = known?.text === "" && ask.text === ""
+  const texts = checkTexts(
+    { text: [ask.text, REPLY_LIMITS.text], promise: [ask.promise, REPLY_LIMITS.reason] },
+    isBare ? [] : ["text"],
+  )
+  if (!texts.ok || handling.part === "assisting") return texts
+  const offered = [...classesOf(settings.classes), known?.replyClass, isBare && ""]
+  if (!offered.includes(ask.replyClass)) return refuse({ code: "reply_class_missing", input: "replyClass" })
+  if (!isBare && ask.signedBy === "") return refuse({ code: "reply_signer_missing", input: "signedBy" })
+  if (ask.promise === "" && (ask.promisedBy !== "" || (!isBare && ask.replyClass === PROMISING_CLASS)))
+    return refuse({ code: "reply_promise_missing", input: "promise" })
+  if (ask.promise !== "" && ask.promisedBy < day) return refuse({ code: "reply_promise_day", input: "promisedBy", day })
+  return accept(null)
+}
+
+/** Whether a reply can be written now. Refusals: unit_merged, reply_rated, reply_changed, reply_given, give_back_waiting. */
+function checkMoment({ actor, handling }: OpenHandling, ask: ReplyAsk, known?: Reply): Outcome<null> {
+  if (ask.unit !== "" && ask.unit !== handling.unitName)
+    return refuse({ code: "unit_merged", was: ask.unit, unit: handling.unitName })
+  if (!known) {
+    if (ask.revision !== undefined) return refuse({ code: "reply_changed" })
+    if (waitingRequest(handling)?.kind === "giveBack") return refuse({ code: "give_back_waiting" })
+    const mayStillOpine = handling.part === "assisting" && handling.replies.length === 0
+    return owesReply(handling) || mayStillOpine ? accept(null) : refuse({ code: "reply_given" })
+  }
+  if (known.result !== null && !(known.text === "" && actor.kind !== "delegate")) return refuse({ code: "reply_rated" })
+  return ask.revision === known.revision ? accept(null) : refuse({ code: "reply_changed" })
+}
+
+/** Makes, changes or removes the promise of a reply. Refuses promise_reported once it has a report or was carried. */
+async function writePromise(open: OpenHandling, ask: ReplyAsk, day: string, known?: Reply): Promise<Outcome<unknown>> {
+  const before = known?.promise
+  const data = { text: ask.promise, promisedBy: ask.promisedBy }
+  if (before ? before.text === data.text && before.promisedBy === data.promisedBy : ask.promise === "")
+    return accept(null)
+  if (before && (before.reports.length > 0 || before.carriedTo))
+    return refuse({ code: "promise_reported", input: "promise" })
+  if (before && ask.promise === "") return dropPromise(open, before)
+  const { replyId } = ask
+  const row = await open.tx.replyPromise.upsert({ where: { replyId }, create: { ...data, replyId }, update: data })
+  await correctDeadline(open, row.followUpId, row.promisedBy, open.words.t("follow.promiseCorrected"))
+  return followPromise(open, { ...row, dueOn: row.promisedBy, reports: [] }, day)
+}
+
+/** Follows a change of a part's replies. An assisting unit owes its opinion only until the lead unit has replied. */
+async function followParts(open: OpenHandling, due?: string): Promise<Outcome<unknown>> {
+  const { id, item, part } = open.handling
+  const assisting = part === "lead" ? [{ suggestionId: item.id, part: "assisting", endedOn: "" }] : []
+  for (const handling of await handlingsWhere(open.tx, { OR: [{ id }, ...assisting] })) {
+    const followed = await followReply({ ...open, handling }, handling.id === id ? due : undefined)
+    if (!followed.ok) return followed
+  }
+  return accept(null)
+}
+
+/**
+ * Takes a unit's reply or opinion, or a correction of one that is not rated yet, and tells every signer of a reply. Sent twice, it is
+ * taken once. Refusals: those of `onHandling`, `dayOfEntry` and the checks above.
+ */
+export const saveReply = (actor: HandlingActor, given: ReplyAsk, now: Date) =>
+  onHandling<"replied" | "opined">(actor, "unit", given.assignmentId, now, async (open) => {
+    const { tx, handling, today, words } = open
+    const ask = forPart(open, given)
+    const done = accept(handling.part === "assisting" ? ("opined" as const) : ("replied" as const))
+    const known = handling.replies.find(({ id }) => id === ask.replyId)
+    if (known && saysTheSame(known, ask)) return done
+    const possible = checkMoment(open, ask, known)
+    if (!possible.ok) return possible
+    const round = known?.round ?? handling.replies.length + 1
+    const day = dayOfEntry(open, ask.day, handling.replies[round - 2]?.ratedOn ?? handling.handedOn, known?.answeredOn)
+    const checked = day.ok ? checkReply(open, ask, day.value, known) : day
+    if (!checked.ok) return checked
+    const answeredOn = day.ok ? day.value : today
+    const data = { ...pick(ask, WRITTEN), answeredOn }
+    const id = ask.replyId
+    if (known) await tx.suggestionReply.update({ where: { id }, data: { ...data, revision: { increment: 1 } } })
+    else {
+      const { unitName, dueOn } = handling
+      const row = { ...data, id, assignmentId: handling.id, round, unitName, dueOn }
+      const { count } = await tx.suggestionReply.createMany({ data: row, skipDuplicates: true })
+      if (count === 0) return refuse({ code: "reply_changed" })
+      await tx.handlingRequest.updateMany({
+        where: { assignmentId: handling.id, decision: "waiting" },
+        data: { decision: "refused", decidedOn: today, remark: words.t("request.lapsed") },
+      })
+    }
+    const promised = await writePromise(open, ask, answeredOn, known)
+    const followed = promised.ok ? await followParts(open) : promised
+    if (!followed.ok) return followed
+    await auditHandling(open, known ? "replies.correct" : "replies.reply", { after: { unit: handling.unitName } })
+    if (handling.part !== "assisting" && ask.text !== "") await tellAbout(open, known ? "corrected" : "replied")
+    return done
+  })
+
+/** Removes the latest reply, which was entered by mistake; the unit owes it again. Refusals: reply_changed, reply_rated, promise_reported. */
+export const removeReply = (actor: HandlingActor, { assignmentId, rowId }: RowAsk, now: Date) =>
+  onHandling<null>(actor, "nobody", assignmentId, now, async (open) => {
+    const { tx, handling } = open
+    const reply = handling.replies.at(-1)
+    if (reply?.id !== rowId) return refuse({ code: "reply_changed" })
+    if (reply.result !== null) return refuse({ code: "reply_rated" })
+    if (reply.promise?.reports.length) return refuse({ code: "promise_reported" })
+    const dropped = reply.promise ? await dropPromise(open, reply.promise) : accept(null)
+    await tx.suggestionReply.delete({ where: { id: rowId } })
+    const followed = dropped.ok ? await followParts(open, reply.dueOn) : dropped
+    if (!followed.ok) return followed
+    await auditHandling(open, "replies.remove", { before: { unit: reply.unitName } })
+    if (handling.part !== "assisting" && reply.text !== "") await tellAbout(open, "removed")
+    return accept(null)
+  })

@@ -1,0 +1,31 @@
+import type { Trial } from "./inputs"
+
+const row = { assignmentId: "assignment-1", rowId: "row-1" }
+const upload = () => ({
+  file: new File(
+    ["编号,标题,主办单位,交办日期,答复日期\n1,关于修路的建议,交通局,2020-03-10,2020-04-10\n"],
+    "ledger.csv",
+  ),
+  choices: null,
+})
+
+/** The desk belongs to the office, and is asked before the item is looked for. What it does with one is in tests/store/replies. */
+const atDesk = (input: unknown, mayRefuse = ["no_such_handling"]): Trial => ({ input, mayRefuse })
+
+export const replyInputs: Record<string, Trial> = {
+  enterReplyAction: atDesk({ assignmentId: row.assignmentId, replyId: "reply-1", text: "已解决" }),
+  removeReplyAction: atDesk(row),
+  enterRatingAction: atDesk({ ...row, attitude: "satisfied", result: "satisfied" }),
+  removeRatingAction: atDesk(row),
+  enterHandlingRequestAction: atDesk({ ...row, kind: "hard", reason: "涉及面广" }),
+  decideHandlingRequestAction: atDesk({ ...row, granted: true }),
+  removeHandlingRequestAction: atDesk(row),
+  enterPromiseReportAction: atDesk({ ...row, promiseId: "promise-1", progress: "kept", text: "已完工" }),
+  removePromiseReportAction: atDesk(row),
+  carryPromiseAction: atDesk({ ...row, year: 2028, dueOn: "2028-06-30", reason: "未完工" }),
+  setKeyLeaderAction: atDesk({ assignmentId: row.assignmentId, leaderIds: [] }),
+  closeAcceptedRepliesAction: atDesk({ year: 2027 }, []),
+  previewSuggestionLedgerAction: atDesk(upload(), []),
+  // The digest is of another reading of the file.
+  importSuggestionLedgerAction: atDesk({ ...upload(), digest: "0".repeat(64) }, ["import_changed_meanwhile"]),
+}
