@@ -5,6 +5,7 @@ import {
   addEntriesAsk,
   answerCorrectionAsk,
   changeEntryAsk,
+  deleteEntryAsk,
   oneEntryAsk,
   oneLineAsk,
   pointsAsk,
@@ -20,7 +21,7 @@ export const addRecordEntriesAction = timedAction("record.create", addEntriesAsk
 export const changeRecordEntryAction = timedAction("record.update", changeEntryAsk, changeEntry, refresh)
 export const confirmRecordEntryAction = timedAction("record.confirm", oneEntryAsk, confirmEntry, refresh)
 export const returnRecordEntryAction = timedAction("record.return", returnEntryAsk, returnEntry, refresh)
-export const deleteRecordEntryAction = timedAction("record.delete", oneEntryAsk, deleteEntry, refresh)
+export const deleteRecordEntryAction = timedAction("record.delete", deleteEntryAsk, deleteEntry, refresh)
 export const strikeRecordLineAction = timedAction("record.strike", strikeLineAsk, strikeLine, refresh)
 export const restoreRecordLineAction = timedAction("record.restore", oneLineAsk, restoreLine, refresh)
 export const answerCorrectionAction = timedAction("record.answer", answerCorrectionAsk, answerCorrection, refresh)

@@ -4,7 +4,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { keptBodies } from "@/lib/people/queries/joinable"
 import { db, type Tx } from "@/lib/platform/db"
-import { type Deputy, type PointTable, pointTable } from "../schema/record"
+import { type Deputy, type Entry, type PointTable, pointTable } from "../schema/record"
 
 /** A filter for the memberships that make somebody a deputy. */
 const MANDATE = { category: "DEPUTY", body: { kind: "congress" } } as const satisfies Prisma.BodyMemberWhereInput
@@ -52,6 +52,15 @@ export const isDeputy = async (person: Prisma.PersonWhereInput): Promise<boolean
 
 export const keepsRecordOf = async (actor: Actor, personId: string, tx: Tx = db()): Promise<boolean> =>
   (await tx.bodyMember.count({ where: { personId, ...keptMandates(actor) } })) > 0
+
+/** A filter for the entries that the office made of the same thing, among the deputies whose records the actor keeps. */
+export const sameActivity = (actor: Actor, { day, kind, title }: Entry): Prisma.DeputyEntryWhereInput => ({
+  day,
+  kind,
+  title,
+  byDeputy: false,
+  person: { memberships: { some: keptMandates(actor) } },
+})
 
 /** The table of points that holds in a year; empty where there is none. */
 export async function pointsIn(bodyId: string, year: number): Promise<PointTable> {

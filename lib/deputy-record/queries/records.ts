@@ -5,8 +5,8 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { nameKey } from "@/lib/names/rules/normalise"
 import { db } from "@/lib/platform/db"
 import type { RecordView } from "../schema/asks"
-import { CORRECTION_STATES, type Correction, type Deputy } from "../schema/record"
-import { congressesOf, inYear, keptMandates, type Mandate, mandatesWhere, pointsIn } from "./deputies"
+import { CORRECTION_STATES, type Correction, type Deputy, type RecordLine } from "../schema/record"
+import { congressesOf, inYear, keptMandates, type Mandate, mandatesWhere, pointsIn, sameActivity } from "./deputies"
 import { entriesWhere, linesOfYear } from "./lines"
 
 /** One deputy for all mandates of a person: from the first day of the first, and otherwise as the last. */
@@ -93,3 +93,16 @@ export async function recordOf(
   return { deputy, today, year, inOffice, lines: lines.get(personId) ?? [], points, unconfirmed, corrections }
 }
 export type DeputyRecord = NonNullable<Awaited<ReturnType<typeof recordOf>>>
+
+/** For each entry of the office among these lines, how many other deputies have the same. */
+export async function othersWithEntries(actor: Actor, lines: readonly RecordLine[]): Promise<Map<string, number>> {
+  const entries = lines.flatMap(({ entry }) => (entry && !entry.byDeputy ? entry : []))
+  const where = { OR: entries.map((entry) => sameActivity(actor, entry)) }
+  const groups = await db().deputyEntry.groupBy({ by: ["day", "kind", "title"], where, _count: true })
+  return new Map(
+    entries.map(({ id, day, kind, title }) => {
+      const all = groups.find((group) => group.day === day && group.kind === kind && group.title === title)?._count ?? 1
+      return [id, all - 1]
+    }),
+  )
+}

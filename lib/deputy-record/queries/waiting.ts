@@ -11,10 +11,14 @@ export type WaitingDeputy = { personId: string; name: string; entries: number; c
 /** The deputies whose entries or requests wait for the actor, with the year of the oldest. */
 export async function waitingDeputies(actor: Actor): Promise<WaitingDeputy[]> {
   if (!mayOpenDirectory(actor)) return []
+  const waits = await db().$queryRaw<{ personId: string }[]>`
+    SELECT "personId" FROM "DeputyEntry" WHERE state = 'reported' UNION SELECT "personId" FROM "DeputyCorrection" WHERE state = 'open'`
+  if (waits.length === 0) return []
   const reported = { state: "reported" }
   const open = { state: "open" }
   const persons = await db().person.findMany({
     where: {
+      id: { in: waits.map(({ personId }) => personId) },
       OR: [{ deputyEntries: { some: reported } }, { deputyCorrections: { some: open } }],
       memberships: { some: keptMandates(actor) },
     },

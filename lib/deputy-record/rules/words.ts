@@ -1,5 +1,5 @@
 import type { Say } from "next-intl"
-import type { Deputy, RecordLine } from "../schema/record"
+import { type Deputy, RECORD_LIMITS, type RecordLine } from "../schema/record"
 
 export type RecordWords = Say<"deputyRecord">
 
@@ -10,7 +10,7 @@ export function lineTitle({ title, remark }: RecordLine, t: RecordWords): string
 
 /** A whole line, as a deputy points to it. */
 export const lineText = (line: RecordLine, t: RecordWords): string =>
-  `${line.day} ${t(`figure.${line.figure}`)} ${lineTitle(line, t)}`
+  `${line.day} ${t(`figure.${line.figure}`)} ${lineTitle(line, t)}`.slice(0, RECORD_LIMITS.about)
 
 /** When a mandate began or ended, if that was in this year; else "". */
 export function mandateText({ fromDay, untilDay }: Deputy, year: number, t: RecordWords): string {

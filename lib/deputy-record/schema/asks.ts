@@ -25,7 +25,9 @@ export const addEntriesAsk = byOffice.extend({
 
 /** `revision`: of the entry as the page showed it. */
 export const oneEntryAsk = z.object({ entryId: idInput, revision: z.int().min(0) })
-export const changeEntryAsk = byOffice.extend(oneEntryAsk.shape)
+/** `forAll`: also the same entry of the other deputies for whom the office made it. */
+export const deleteEntryAsk = oneEntryAsk.extend({ forAll: z.boolean().default(false) })
+export const changeEntryAsk = byOffice.extend(deleteEntryAsk.shape)
 export const returnEntryAsk = oneEntryAsk.extend({ reason })
 
 export const oneLineAsk = z.object({ personId: idInput, lineKey: z.string().min(1).max(80) })
@@ -46,7 +48,11 @@ export const reportEntryAsk = entryFields.extend({
   entryId: z.string().max(64).default(""),
   withheld: z.string().max(2).default(""),
 })
-export const askCorrectionAsk = z.object({ year, about: z.string().trim().max(600).default(""), text: note.min(2) })
+export const askCorrectionAsk = z.object({
+  year,
+  about: z.string().trim().max(RECORD_LIMITS.about).default(""),
+  text: note.min(2),
+})
 export const takeBackAsk = z.object({ takeBack: idInput })
 
 /** What an address asks for. What it leaves out or gets wrong is the newest congress, this year and all its deputies. */

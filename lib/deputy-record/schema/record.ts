@@ -37,7 +37,7 @@ export const ENTRY_STATES = ["reported", "confirmed", "returned"] as const
 export const CORRECTION_STATES = ["open", "corrected", "declined"] as const
 
 /** `waiting`: entries and requests of one deputy that the office has not dealt with. */
-export const RECORD_LIMITS = { title: 100, note: 1000, waiting: 50, deputies: 3000 } as const
+export const RECORD_LIMITS = { title: 100, note: 1000, about: 600, waiting: 50, deputies: 3000 } as const
 
 /** DeputyPoints.points: for each figure the points of one line, and the most that it gives or takes in a year. Only add to it. */
 export const pointTable = z.partialRecord(

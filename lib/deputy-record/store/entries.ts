@@ -6,9 +6,9 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { joinablePersons } from "@/lib/people/queries/joinable"
 import { db, inTransaction } from "@/lib/platform/db"
-import { mandatesWhere } from "../queries/deputies"
+import { mandatesWhere, sameActivity } from "../queries/deputies"
 import { entriesWhere } from "../queries/lines"
-import type { addEntriesAsk, changeEntryAsk, oneEntryAsk, returnEntryAsk } from "../schema/asks"
+import type { addEntriesAsk, changeEntryAsk, deleteEntryAsk, oneEntryAsk, returnEntryAsk } from "../schema/asks"
 import type { Entry } from "../schema/record"
 import { auditedEntry, checkDay, checkNotAhead, heldOn, inKeptRecord, type OpenRecord, tellDeputy } from "./open"
 
@@ -60,52 +60,78 @@ export const addEntries = (
     return accept({ count: changed.size })
   })
 
+/** `by`: who decides, and when. */
+type OpenEntry = OpenRecord & {
+  readonly actor: Actor
+  readonly entry: Entry
+  readonly by: { decidedBy: string; decidedAt: Date }
+}
+
 /** A step of the office on one entry, as its page showed it. Refusals: no_such_deputy, record_entry_changed. */
 const onEntry =
-  <Ask extends z.output<typeof oneEntryAsk>>(
-    work: (
-      open: OpenRecord,
-      entry: Entry,
-      ask: Ask,
-      by: { decidedBy: string; decidedAt: Date },
-    ) => Promise<Outcome<null>>,
-  ) =>
+  <Ask extends z.output<typeof oneEntryAsk>>(work: (open: OpenEntry, ask: Ask) => Promise<Outcome<null>>) =>
   async (actor: Actor, ask: Ask, now: Date): Promise<Outcome<null>> => {
     const owner = await db().deputyEntry.findUnique({ where: { id: ask.entryId }, select: { personId: true } })
     return inKeptRecord(actor, owner?.personId ?? "", async (open) => {
       const [entry] = await entriesWhere({ id: ask.entryId, personId: open.personId, revision: ask.revision }, open.tx)
-      return entry
-        ? work(open, entry, ask, { decidedBy: actor.name, decidedAt: now })
-        : refuse({ code: "record_entry_changed" })
+      const by = { decidedBy: actor.name, decidedAt: now }
+      return entry ? work({ ...open, actor, entry, by }, ask) : refuse({ code: "record_entry_changed" })
     })
   }
 
 const revision = { increment: 1 }
 
-/** Corrects an entry, which stays in its state. Refuses record_entry_twice, and as `checkDay`. */
-export const changeEntry = onEntry<z.output<typeof changeEntryAsk>>(async (open, entry, ask, { decidedAt: now }) => {
-  const { tx, personId } = open
-  const checked = await checkDay(open, ask.day, now)
-  if (!checked.ok) return checked
-  const same = pick(ask, ["day", "kind", "title"])
-  if ((await tx.deputyEntry.count({ where: { personId, ...same, id: { not: entry.id } } })) > 0)
-    return refuse({ code: "record_entry_twice" })
-  await tx.deputyEntry.update({
-    where: { id: entry.id },
-    data: { ...same, ...pick(ask, ["note", "withheld"]), revision },
+/** The entry, and with `forAll` the same of other deputies. Each comes with its subject in the audit log. */
+async function entriesMeant({ tx, actor, entry }: OpenEntry, forAll: boolean) {
+  const rows = await tx.deputyEntry.findMany({
+    where: { OR: [{ id: entry.id }, ...(forAll ? [sameActivity(actor, entry)] : [])] },
+    select: { id: true, personId: true, note: true, person: { select: { name: true } } },
   })
-  await open.audit("record.update", auditedEntry(ask), auditedEntry(entry))
+  return rows.map(({ person, ...row }) => ({
+    ...row,
+    subject: { kind: "person", id: row.personId, title: person.name },
+  }))
+}
+
+/**
+ * Corrects an entry, which stays in its state. Another deputy's note changes only if it was the same. Refusals: record_day_ahead,
+ * record_not_deputy, record_entry_twice.
+ */
+export const changeEntry = onEntry<z.output<typeof changeEntryAsk>>(async (open, ask) => {
+  const { tx, actor, entry, by } = open
+  const meant = await entriesMeant(open, ask.forAll)
+  const checked = await checkDay(
+    tx,
+    meant.map(({ personId, subject }) => ({ personId, name: subject.title })),
+    ask.day,
+    by.decidedAt,
+  )
+  if (!checked.ok) return checked
+  const id = { in: meant.map((row) => row.id) }
+  const same = pick(ask, ["day", "kind", "title"])
+  const twins = { personId: { in: meant.map(({ personId }) => personId) }, ...same, NOT: { id } }
+  if ((await tx.deputyEntry.count({ where: twins })) > 0) return refuse({ code: "record_entry_twice" })
+  await tx.deputyEntry.updateMany({ where: { id }, data: { ...same, withheld: ask.withheld, revision } })
+  await tx.deputyEntry.updateMany({ where: { id, note: entry.note }, data: { note: ask.note } })
+  const audits = meant.map(({ subject, note }) => ({
+    action: "record.update",
+    subject,
+    before: auditedEntry({ ...entry, note }),
+    after: auditedEntry(note === entry.note ? ask : { ...ask, note }),
+  }))
+  await writeAudits(tx, actor, audits)
   return accept(null)
 })
 
-export const confirmEntry = onEntry(async ({ tx, audit }, entry, _, by) => {
+export const confirmEntry = onEntry(async ({ tx, audit, entry, by }) => {
   await tx.deputyEntry.update({ where: { id: entry.id }, data: { ...by, state: "confirmed", reason: "", revision } })
   await audit("record.confirm", auditedEntry(entry))
   return accept(null)
 })
 
 /** Gives an entry back to the deputy who reported it, also after it was confirmed. Refuses not_allowed for one of the office's own. */
-export const returnEntry = onEntry<z.output<typeof returnEntryAsk>>(async (open, entry, { reason }, by) => {
+export const returnEntry = onEntry<z.output<typeof returnEntryAsk>>(async (open, { reason }) => {
+  const { entry, by } = open
   if (!entry.byDeputy) return refuse({ code: "not_allowed" })
   await open.tx.deputyEntry.update({ where: { id: entry.id }, data: { ...by, state: "returned", reason, revision } })
   await open.audit("record.return", { ...auditedEntry(entry), reason })
@@ -113,8 +139,15 @@ export const returnEntry = onEntry<z.output<typeof returnEntryAsk>>(async (open,
   return accept(null)
 })
 
-export const deleteEntry = onEntry(async ({ tx, audit }, entry) => {
-  await tx.deputyEntry.delete({ where: { id: entry.id } })
-  await audit("record.delete", null, auditedEntry(entry))
+export const deleteEntry = onEntry<z.output<typeof deleteEntryAsk>>(async (open, { forAll }) => {
+  const { tx, actor, entry } = open
+  const meant = await entriesMeant(open, forAll)
+  await tx.deputyEntry.deleteMany({ where: { id: { in: meant.map(({ id }) => id) } } })
+  const audits = meant.map(({ subject, note }) => ({
+    action: "record.delete",
+    subject,
+    before: auditedEntry({ ...entry, note }),
+  }))
+  await writeAudits(tx, actor, audits)
   return accept(null)
 })

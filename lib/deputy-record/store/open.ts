@@ -62,12 +62,19 @@ export const heldOn = (day: string): Prisma.BodyMemberWhereInput => ({
   OR: [{ untilDay: null }, { untilDay: { gte: day } }],
 })
 
-/** An entry is of a past day on which the person was a deputy. Refusals: record_day_ahead, record_not_deputy. */
-export async function checkDay({ tx, personId, name }: OpenRecord, day: string, now: Date): Promise<Outcome<null>> {
+/** An entry is of a past day on which each of its people was a deputy. Refusals: record_day_ahead, record_not_deputy. */
+export async function checkDay(
+  tx: Tx,
+  people: readonly { personId: string; name: string }[],
+  day: string,
+  now: Date,
+): Promise<Outcome<null>> {
   const past = await checkNotAhead(tx, day, now)
   if (!past.ok) return past
-  const mandates = await mandatesWhere({ personId, ...heldOn(day) }, tx)
-  return mandates.length > 0 ? accept(null) : refuse({ code: "record_not_deputy", input: "day", names: [name], day })
+  const mandates = await mandatesWhere({ personId: { in: people.map(({ personId }) => personId) }, ...heldOn(day) }, tx)
+  const deputies = new Set(mandates.map(({ personId }) => personId))
+  const names = people.filter(({ personId }) => !deputies.has(personId)).map(({ name }) => name)
+  return names.length === 0 ? accept(null) : refuse({ code: "record_not_deputy", input: "day", names, day })
 }
 
 /** What the audit log keeps of an entry. */

@@ -25,7 +25,7 @@ async function checkRoom({ tx, personId }: OpenRecord): Promise<Outcome<null>> {
 export const reportEntry = (deputy: LinkedDeputy, ask: z.output<typeof reportEntryAsk>, now: Date) =>
   inRecord<"reported">(deputy, deputy.personId, async (open) => {
     const { tx, personId } = open
-    const checked = await checkDay(open, ask.day, now)
+    const checked = await checkDay(tx, [open], ask.day, now)
     if (!checked.ok) return checked
     const same = { personId, ...pick(ask, ["day", "kind", "title"]) }
     const [twin] = await entriesWhere(same, tx)

@@ -50,7 +50,7 @@ async function chooseProjects(office: Page, address: string, present: number): P
   await pressButton(office, "新建民生实事票决")
   const lines =
     "老旧小区改造\t县住建局\t改造城区老旧小区6个，惠及居民1200户\n农村供水提升 | 县水利局\n城区口袋公园 | 县城管局"
-  await sendDialog(office, { lines, places: 4 }, "不能多于候选项目")
+  await sendDialog(office, { lines, places: 4 }, "⚠ 应选项目数不能多于候选项目")
   await lookAt(office, "poll-form")
   await sendDialog(office, { places: 2 })
   await pressButton(office, "确定票面")

@@ -1,9 +1,9 @@
 import { beforeAll, expect, it } from "vitest"
-import { recordOf, recordsFor } from "@/lib/deputy-record/queries/records"
+import { othersWithEntries, recordOf, recordsFor } from "@/lib/deputy-record/queries/records"
 import { waitingDeputies } from "@/lib/deputy-record/queries/waiting"
 import { addEntriesAsk, recordView, reportEntryAsk } from "@/lib/deputy-record/schema/asks"
 import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputy-record/store/corrections"
-import { addEntries, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputy-record/store/entries"
+import { addEntries, changeEntry, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputy-record/store/entries"
 import { askCorrection, reportEntry, takeBack } from "@/lib/deputy-record/store/own"
 import { savePoints } from "@/lib/deputy-record/store/points"
 import type { Actor } from "@/lib/kernel/actor"
@@ -121,7 +121,22 @@ it("enters one thing for many, once, and only for the deputies of that day", asy
   expect(codeOf(await add({}))).toBe("record_nobody")
   expect(accepted(await add({ personIds: [ids.李龚], delegations: ["南坪镇"] }))).toEqual({ count: 2 })
   expect(codeOf(await add({ personIds: [ids.张三] }))).toBe("record_entry_twice")
-  expect(await linesOf("张三")).toContain("training 培训")
+
+  const entryOf = async (name: string) => (await read(name)).lines.find(({ figure }) => figure === "training")?.entry
+  const change = async (name: string, more: object) => {
+    const entry = await entryOf(name)
+    return changeEntry(day.clerk, { ...entry, entryId: entry.id, forAll: false, ...more }, JUNE)
+  }
+  expect([...(await othersWithEntries(day.clerk, (await read("张三")).lines)).values()]).toEqual([1])
+  accepted(await change("张三", { note: "迟到" }))
+  accepted(await change("李龚", { title: "预算培训", note: "党校", forAll: true }))
+  const [first, second] = [await entryOf("李龚"), await entryOf("张三")]
+  expect([first, second]).toMatchObject([
+    { title: "预算培训", note: "党校" },
+    { title: "预算培训", note: "迟到" },
+  ])
+  accepted(await deleteEntry(day.clerk, { entryId: first.id, revision: first.revision, forAll: true }, JUNE))
+  expect(await db().deputyEntry.count()).toBe(0)
 })
 
 it("counts what a deputy reports once the office has confirmed the text that it read", async () => {

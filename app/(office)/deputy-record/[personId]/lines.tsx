@@ -2,7 +2,7 @@ import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { TextField } from "@/components/ui/field"
+import { CheckField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { DeputyRecord } from "@/lib/deputy-record/queries/records"
 import { standingLines } from "@/lib/deputy-record/rules/figures"
@@ -48,11 +48,21 @@ function Row({ day, figure, title, notes, children }: RowProps) {
   )
 }
 
-function EntryRow({ entry, record: { year, today } }: { entry: Entry; record: DeputyRecord }) {
+/** `others`: how many other deputies have the same entry. */
+function EntryRow({
+  entry,
+  record: { year, today },
+  others = 0,
+}: {
+  entry: Entry
+  record: DeputyRecord
+  others?: number
+}) {
   const t = useTranslations("deputyRecord")
   const { title, state, byDeputy, decidedBy: name, reason } = entry
   const fixed = { entryId: entry.id, revision: entry.revision }
   const quiet = { size: "sm", tone: "quiet", about: title } as const
+  const forAll = others > 0 ? <CheckField name="forAll" label={t("entry.forAll", { count: others })} /> : null
   const standing =
     state === "returned"
       ? t("entry.returnedFor", { reason })
@@ -96,6 +106,7 @@ function EntryRow({ entry, record: { year, today } }: { entry: Entry; record: De
         fixed={fixed}
       >
         <EntryFields entry={entry} year={year} today={today} />
+        {forAll}
       </FormDialog>
       <FormDialog
         {...quiet}
@@ -104,7 +115,9 @@ function EntryRow({ entry, record: { year, today } }: { entry: Entry; record: De
         submit={t("delete")}
         action={deleteRecordEntryAction}
         fixed={fixed}
-      />
+      >
+        {forAll}
+      </FormDialog>
     </Row>
   )
 }
@@ -144,7 +157,7 @@ function TakenRow({ line }: { line: RecordLine }) {
 
 const LIST = "m-0 list-none p-0"
 
-export function LinesPanel({ record }: { record: DeputyRecord }) {
+export function LinesPanel({ record, others }: { record: DeputyRecord; others: ReadonlyMap<string, number> }) {
   const t = useTranslations("deputyRecord")
   return (
     <Panel title={t("details")} aside={standingLines(record.lines).length}>
@@ -154,7 +167,7 @@ export function LinesPanel({ record }: { record: DeputyRecord }) {
         <ul className={LIST}>
           {record.lines.map((line) =>
             line.entry ? (
-              <EntryRow key={line.key} entry={line.entry} record={record} />
+              <EntryRow key={line.key} entry={line.entry} record={record} others={others.get(line.entry.id)} />
             ) : (
               <TakenRow key={line.key} line={line} />
             ),

@@ -6,7 +6,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { recordOf } from "@/lib/deputy-record/queries/records"
+import { othersWithEntries, recordOf } from "@/lib/deputy-record/queries/records"
 import { summaryTable } from "@/lib/deputy-record/rules/papers"
 import { mandateText } from "@/lib/deputy-record/rules/words"
 import { recordView } from "@/lib/deputy-record/schema/asks"
@@ -66,7 +66,7 @@ export default async function DeputyRecordPage({ params, searchParams }: Props) 
         <YearForm year={String(year)} />
         {inOffice ? (
           <div className="grid items-start gap-4 xl:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
-            <LinesPanel record={record} />
+            <LinesPanel record={record} others={await othersWithEntries(actor, record.lines)} />
             <Panel title={summary.title}>
               <PlainTable
                 label={summary.title}
