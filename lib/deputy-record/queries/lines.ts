@@ -7,6 +7,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf } from "@/lib/kernel/zoned"
+import { speechesOf } from "@/lib/minutes/queries/speeches"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { atDesk } from "@/lib/suggestions/queries/desk"
@@ -55,9 +56,24 @@ async function attended({ personIds, from, until, now }: Asked): Promise<OfEvent
     })
 }
 
+async function spoken({ personIds, from, until }: Asked): Promise<OfEvent[]> {
+  return (await speechesOf(personIds, { from, until })).map(
+    ({ personId, eventId, meetingId, day, occasion, subject }) => ({
+      key: `speech:${fingerprint([eventId, meetingId, day, subject].join())}`,
+      personId,
+      figure: "speech",
+      day,
+      title: [occasion, subject].filter(Boolean).join(" · "),
+      note: "",
+      isPublic: false,
+      eventId,
+    }),
+  )
+}
+
 /** Lines of events, without the meetings of the office's staff. A reader learns the title only of their own events and of the congress's bodies. */
 async function ofEvents(asked: Asked): Promise<RecordLine[]> {
-  const lines = (await Promise.all([attended(asked)])).flat()
+  const lines = (await Promise.all([attended(asked), spoken(asked)])).flat()
   const id = { in: [...new Set(lines.map(({ eventId }) => eventId))] }
   const events = await db().event.findMany({ where: { id }, select: { id: true, body: { select: { kind: true } } } })
   const own = asked.reader

@@ -46,7 +46,7 @@ beforeAll(async () => {
   ).id
 })
 
-it("fills itself from attendance, inspections and suggestions, and a line can be struck out", async () => {
+it("fills itself from attendance, speeches, inspections and suggestions, and a line can be struck out", async () => {
   const { organiser, clerk } = day
   await day.enter(["李龚", "王伟", "张三"])
   accepted(await changeMeetingState(organiser, { ...day.ask, to: "inSession" }, onTheDay("08:30")))
@@ -96,6 +96,20 @@ it("fills itself from attendance, inspections and suggestions, and a line can be
   expect(await linesOf("王伟", before)).toEqual(["meeting 第一次全体会议", "suggestion 修桥"])
   expect(await linesOf("王伟")).toEqual(["meeting 第一次全体会议", "suggestion 修桥", "inspection 视察水厂"])
   expect(await linesOf("赵四")).toEqual(["absent 第一次全体会议", "cosigned 修桥"])
+
+  const written = {
+    delegation: "南坪镇代表团",
+    day: "2027-01-14",
+    text: "张三：修路",
+    revision: 1,
+    writerId: clerk.id,
+    writtenBy: "记录员",
+    writtenAt: before,
+  }
+  const confirmed = { state: "confirmed", number: 1, confirmedAt: before }
+  const bulletin = await db().bulletin.create({ data: { eventId: day.eventId, ...written, ...confirmed } })
+  await db().speech.create({ data: { bulletinId: bulletin.id, participationId: day.idOf("张三") } })
+  expect((await linesOf("张三")).at(-1)).toBe("speech 云溪县第十九届人民代表大会第二次会议 · 南坪镇代表团")
 
   const line = { personId: ids.王伟, lineKey: `inspection:${eventId}` }
   accepted(await strikeLine(clerk, { ...line, reason: "未参加" }))
