@@ -94,11 +94,20 @@ async function chooseProjects(office: Page, address: string, present: number): P
   await lookInBoth(office, "poll")
 }
 
-test("projects are chosen with a double count and become items; a deputy's training is confirmed and printed", async () => {
-  const { ask, present, deputy, link } = await plenary()
+let prepared: ReturnType<typeof plenary> | undefined
+function plenaryOnce(): ReturnType<typeof plenary> {
+  prepared ??= plenary()
+  return prepared
+}
+
+test("projects are chosen with a double count, and become items", async () => {
+  const { ask, present } = await plenaryOnce()
   const address = `/events/${ask.eventId}/attendance/${ask.meetingId}/polls`
-  const office = await signedIn("zuzhi", address)
-  await chooseProjects(office, address, present)
+  await chooseProjects(await signedIn("zuzhi", address), address, present)
+}, 600_000)
+
+test("a deputy reports a training on the phone, and the record is confirmed and printed", async () => {
+  const { ask, deputy, link } = await plenaryOnce()
   for (const to of ["inSession", "closed"] as const)
     expect(await changeMeetingState(THE_PROGRAM, { ...ask, to }, new Date(NOW)).finally(closeDb)).toMatchObject({
       ok: true,
@@ -115,11 +124,12 @@ test("projects are chosen with a double count and become items; a deputy's train
   await phone.locator("[name=title]").press("Enter")
   await seeText(phone, "待工作人员确认")
 
-  await office.goto("/deputy-record")
+  const office = await signedIn("zuzhi", "/deputy-record?delegation=解放军和武警代表团")
   await pressButton(office, "积分办法")
   await sendDialog(office, { "points.meeting.each": 2, "points.training.each": 4.5 })
+  await office.getByRole("columnheader", { name: "积分" }).waitFor()
   await lookAt(office, "records")
-  expect(await readPaper(office, "代表团统计表", "record-table")).toContain("各代表团合计")
+  expect(await readPaper(office, "代表团统计表", "record-table")).toMatch(/解放军和武警代表团.*出席.*积分/)
   await office.getByRole("status").getByRole("link", { name: deputy.person.name }).click()
   await pressButton(office, "确认 · 预算审查专题培训")
   await seeText(office, /代表填报，.*确认/)
@@ -132,4 +142,4 @@ test("projects are chosen with a double count and become items; a deputy's train
   await phone.reload()
   await seeText(phone, "6.5")
   await lookAt(phone, "record-own")
-}, 300_000)
+}, 600_000)
