@@ -40,7 +40,7 @@ test("next year's plan is proposed, and a line becomes a meeting", async () => {
   await sendDialog(
     page,
     { title: "代表座谈会", kind: "meeting", span: "day", day: `${NEXT + 1}-10-01` },
-    `日期须在 ${NEXT} 年内`,
+    `⚠ 日期须在 ${NEXT} 年内`,
   )
   await lookAt(page, "year-line")
   await sendDialog(page, { day: `${NEXT}-10-01` })
