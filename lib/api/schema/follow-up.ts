@@ -3,7 +3,7 @@ import { calendarDay, idInput } from "@/lib/events/schema"
 import { COLOURS } from "@/lib/follow-up/rules/lamp"
 import { ITEM_LIMITS } from "@/lib/follow-up/schema/asks"
 import { ITEM_STATES, MOVE_KINDS, SOURCE_KINDS, STEP_KINDS } from "@/lib/follow-up/schema/item"
-import { isoDate, text, withExternalId } from "./common"
+import { isoDate, text, withExternalId, withRevision } from "./common"
 
 export const itemRow = z.object({
   id: z.string(),
@@ -54,7 +54,7 @@ const responsible = {
   ownerName: text(ITEM_LIMITS.name).optional().describe("A responsible person who is not in the directory."),
 }
 
-export const itemFields = z.strictObject({
+const itemFields = z.strictObject({
   title: text(ITEM_LIMITS.title).min(1),
   demand: text(ITEM_LIMITS.text).optional(),
   sourceKind: z.enum(SOURCE_KINDS).optional(),
@@ -69,6 +69,11 @@ export const newItem = itemFields.extend({
   ...responsible,
   due,
   handedOn: calendarDay.optional().describe("Today, if it is left out."),
+})
+
+export const itemChange = itemFields.partial().extend({
+  due: due.optional().describe("Corrects a slip. A deadline that has been worked to is moved by the step `extend`."),
+  ...withRevision,
 })
 
 export const newStep = z.strictObject({

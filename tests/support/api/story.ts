@@ -196,6 +196,19 @@ export const STORY: readonly Step[] = [
     audit: "follow_up.progress",
     answer: { unit: "财政局", steps: [{ kind: "open" }, { kind: "progress", text: "已完成一半" }] },
   },
+  {
+    line: "PATCH /follow-up-items/{item}",
+    body: { demand: "限期完成" },
+    audit: "follow_up.change",
+    answer: { title: "整改", demand: "限期完成" },
+  },
+  {
+    line: "POST /follow-up-items",
+    body: { title: "误建", unit: "财政局", due: "3个月" },
+    audit: "follow_up.open",
+    keep: as("slip"),
+  },
+  { line: "DELETE /follow-up-items/{slip}", audit: "follow_up.delete" },
   { line: "GET /follow-up-items" },
   { line: "GET /follow-up-items/{item}" },
 

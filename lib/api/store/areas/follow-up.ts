@@ -1,12 +1,13 @@
 import { mayReadFollowUp } from "@/lib/follow-up/policy"
-import { supervisorsFor } from "@/lib/follow-up/queries/items"
-import { itemAsk, moveAsk } from "@/lib/follow-up/schema/asks"
+import { itemFor, supervisorsFor } from "@/lib/follow-up/queries/items"
+import { changeItemAsk, itemAsk, moveAsk } from "@/lib/follow-up/schema/asks"
+import { changeItem, deleteItem } from "@/lib/follow-up/store/corrections"
 import { moveItem, openItem } from "@/lib/follow-up/store/items"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { readOne } from "../../queries/collection"
 import { followUpItems } from "../../queries/follow-up"
-import { newItem, newStep, supervisorList } from "../../schema/follow-up"
+import { itemChange, newItem, newStep, supervisorList } from "../../schema/follow-up"
 import { andThen, type Operation, operation } from "../operation"
 import { resource } from "../resource"
 
@@ -23,6 +24,24 @@ export const followUpOperations: readonly Operation[] = [
       return opened.ok ? accept(opened.value.id) : opened
     },
   ),
+  item.update({ summary: "Correct a follow-up item" }, itemChange, async ({ actor, id, now }, change) => {
+    const before = (await itemFor(actor, id))?.item
+    if (!before) return refuse({ code: "no_such_item" })
+    const ask = readInput(changeItemAsk, {
+      ...before,
+      askerName: before.asker,
+      ...change,
+      askerId: change.askerName === undefined ? before.askerId : null,
+      helpers: before.helpers.map(({ name, personId, due }) => ({ unit: personId ? "" : name, personId, due })),
+      itemId: id,
+      deadline: change.due,
+      handedOn: "",
+    })
+    return ask.ok ? changeItem(actor, ask.value, now) : ask
+  }),
+  item.remove("delete", { summary: "Delete an item that was opened by mistake" }, ({ actor, id, now }) =>
+    deleteItem(actor, { itemId: id }, now),
+  ),
   operation({
     name: "createFollowUpStep",
     method: "POST",
@@ -30,7 +49,7 @@ export const followUpOperations: readonly Operation[] = [
     area: "followUp",
     summary: "Report progress, or enter any other step of an item",
     description:
-      "Only its supervisor can `close` an item, and not one that they have reported `done`. `withdraw` ends one that was a mistake.",
+      "Only its supervisor can `close` an item, and not one that they have reported `done`. `withdraw` ends one that is no longer wanted.",
     body: newStep,
     answer: item.answer,
     creates: true,
