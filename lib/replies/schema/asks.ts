@@ -3,7 +3,7 @@ import { reportFormat } from "@/lib/documents/schema/report"
 import { calendarDay } from "@/lib/events/schema"
 import { RATINGS, REPLY_CLASSES, REPLY_LIMITS, REQUEST_KINDS } from "./kinds"
 
-const id = z.string().regex(/^[\w-]{5,64}$/)
+const id = z.string().max(64).regex(/^[\w-]{5,64}$/)
 /** The stores hold a text against its limit, so that the refusal can say by how much it is too long. */
 const typed = z
   .string()
@@ -14,7 +14,7 @@ const line = z.string().trim().max(REPLY_LIMITS.line).default("")
 const anyDay = calendarDay.or(z.literal("")).default("")
 const year = z.coerce.number().int().min(1979).max(2100)
 /** Of the row that is corrected; none for a new one. */
-const revision = z.coerce.number().int().min(0).optional()
+const revision = z.coerce.number().int().min(0).max(1e9).optional()
 
 /** `unit`: the name under which the form was opened. `day` counts only when the desk enters something from paper. */
 export const replyAsk = z.object({
