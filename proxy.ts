@@ -1,5 +1,6 @@
 import { type NextRequest, NextResponse } from "next/server"
 import { KEEP_PRESSES } from "@/components/ui/keep-presses"
+import { problemOf, responseOf } from "@/lib/api/store/answers"
 import { isReadablePath, refuseParameters, unreadableParameters } from "@/lib/platform/address"
 import { awayPage } from "@/lib/platform/away-page"
 import { isDatabaseAway } from "@/lib/platform/database-presence"
@@ -25,9 +26,9 @@ const OPEN = /^\/(?:p|s|n|screen|door|sign-in|claim|change-password|second-facto
  */
 export async function proxy(request: NextRequest): Promise<Response> {
   const { pathname, searchParams } = request.nextUrl
-  // The API words its own refusals.
+  // The API words its own refusals. A path that the framework cannot decode must not reach its route.
   if (pathname.startsWith("/api/v1/"))
-    return isReadablePath(pathname) ? NextResponse.next() : NextResponse.rewrite(new URL("/api/v1/-", request.url))
+    return isReadablePath(pathname) ? NextResponse.next() : responseOf(problemOf(request, { code: "no_such_address" }))
   const fields = unreadableParameters(searchParams)
   if (fields.length > 0) return refuseParameters(fields)
   const open = OPEN.test(pathname)
