@@ -30,7 +30,8 @@ export async function plannedLedger(
   if (!read.ok) return read
   const sheets = sheetsOfLedger(read.value, choices?.sheets ?? null)
   const records = sheets.map((sheet) => recordsOf(read.value, sheet))
-  if (records.flat().length > MOST_IMPORTED_ITEMS) return refuse({ code: "too_many_records", most: MOST_IMPORTED })
+  if (records.flat().length > MOST_IMPORTED_ITEMS)
+    return refuse({ code: "too_many_records", most: MOST_IMPORTED_ITEMS })
   const names = records.flat().flatMap(({ cells }) => [textOf(cells.owner), textOf(cells.asker)])
   const { zone, ownDays } = await officeSettingsOf(tx)
   const units = await tx.unit.findMany()
