@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises"
 import { MATTERS } from "@/lib/cli/demo/parts/suggestion-matters"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -93,7 +94,7 @@ async function similarItems(actor: UserActor, author: LinkedAuthor): Promise<Ben
   ]
 }
 
-/** Every deputy sends their form twice, all at once. Their arrivals lie in the last minute, and those of every eleventh just after it. */
+/** Every deputy sends their form twice, over one real minute. Their arrivals lie in the last minute, and those of every eleventh just after it. */
 async function lastMinute(intakeId: string, authors: readonly LinkedAuthor[], closesAt: Date): Promise<BenchLine[]> {
   const next = otherTexts()
   const forms = authors.map((author, at) => ({
@@ -104,9 +105,16 @@ async function lastMinute(intakeId: string, authors: readonly LinkedAuthor[], cl
   const send = async ({ author, arrived, ask }: (typeof forms)[number]): Promise<boolean> =>
     (await saveOwnDraft(author, ask, arrived)).ok &&
     (await takeOwnStep(author, { itemId: ask.itemId, step: "handIn", seen: "", reason: "" }, arrived)).ok
-  const from = performance.now()
-  const answers = await Promise.all([...forms, ...forms].map(send))
-  const took = performance.now() - from
+  const waits: number[] = []
+  // A form that meets a busy database counts as misjudged, and the other figures are still reported.
+  const inItsTime = async (form: (typeof forms)[number]): Promise<boolean | null> => {
+    await pause(form.arrived.getTime() - closesAt.getTime() + 60_000)
+    const from = performance.now()
+    return send(form)
+      .catch(() => null)
+      .finally(() => waits.push(performance.now() - from))
+  }
+  const answers = await Promise.all([...forms, ...forms].map(inItsTime))
   const stored = await db().suggestion.findMany({ where: { intakeId }, select: { id: true, handedInAt: true } })
   const misjudged = forms.filter(({ arrived, ask }, at) => {
     const isInTime = arrived <= closesAt
@@ -119,7 +127,7 @@ async function lastMinute(intakeId: string, authors: readonly LinkedAuthor[], cl
   })
   const name = `${DEPUTIES} deputies in the last minute and ${forms.length - DEPUTIES} after it, each sending twice`
   return [
-    ms(`${name}: all answered`, took, 60_000, "through the stores"),
+    ms(`${name}: slowest answer`, Math.max(...waits), 5000, "through the stores"),
     {
       name: `${name}: lost, doubled or misjudged`,
       value: Math.abs(stored.length - forms.length) + misjudged.length,
