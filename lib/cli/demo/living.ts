@@ -18,6 +18,7 @@ import { directory } from "./parts/directory"
 import { followUpItems } from "./parts/follow-up"
 import { lastSession } from "./parts/last-session"
 import { lodging } from "./parts/lodging"
+import { minutesAndBulletins } from "./parts/minutes"
 import { neighbours, screens } from "./parts/neighbours"
 import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
@@ -37,6 +38,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   directory,
   lastSession,
   committeeMeetings,
+  minutesAndBulletins,
   comingSession,
   lodging,
   sessionPapers,

@@ -1,0 +1,120 @@
+import type { UserActor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { bulletinsFor } from "@/lib/minutes/queries/bulletins"
+import { minutesFor } from "@/lib/minutes/queries/minutes"
+import { changesBetween } from "@/lib/minutes/rules/merge"
+import { HEAD_FIELDS } from "@/lib/minutes/schema/minutes"
+import type { Block } from "@/lib/minutes/schema/text"
+import { answerBulletin, appointRecorder, writeBulletin } from "@/lib/minutes/store/bulletins"
+import { answerForDecision } from "@/lib/minutes/store/decisions"
+import { issueMinutes, signMinutes } from "@/lib/minutes/store/issue"
+import { editHead } from "@/lib/minutes/store/outline"
+import { startMinutes } from "@/lib/minutes/store/start"
+import { syncMinutes } from "@/lib/minutes/store/text"
+import { db } from "@/lib/platform/db"
+import { at, minutesAfter } from "../days"
+import { must } from "../must"
+import { bodyIdOf, type DemoOffice } from "../office"
+
+const DECISIONS = [
+  {
+    text: "请县农业农村局对已建成的高标准农田逐块落实管护责任，并向常委会书面报告。",
+    owner: "何建军",
+    unit: "县农业农村局",
+    due: "3个月",
+  },
+  { text: "请县水务局完成南坪镇三个村的供水管网改造。", owner: "罗文", unit: "县水务局", due: "5个月" },
+]
+
+/** Begins the minutes of a meeting, and writes under the item at `place`. `paragraphs` gets the names of those who were called. */
+async function record(
+  actor: UserActor,
+  meetingId: string,
+  place: number,
+  paragraphs: (names: string[]) => Omit<Block, "id">[],
+  now: Date,
+) {
+  must("minutes", await startMinutes(actor, { meetingId }, now))
+  const desk = must("minutes", (await minutesFor(actor, meetingId, now)) ?? undefined)
+  const partId = must("item", desk.written.items[place]).id
+  const names = desk.speakers.filter(({ isNear }) => isNear).map(({ name }) => name)
+  const blocks = paragraphs(names).map((block, nth) => ({ ...block, id: `demo-${nth}` }))
+  const saves = [{ partId, nonce: "demo", stint: "demo", changes: changesBetween([], blocks) }]
+  must(
+    "text",
+    await syncMinutes(
+      actor,
+      meetingId,
+      { minutesId: must("minutes", desk.row ?? undefined).id, saves, known: [] },
+      now,
+    ),
+  )
+  return { partId, head: desk.written.head }
+}
+
+async function issueLast({ organiser, checker, clerk }: DemoOffice, meetingId: string, now: Date): Promise<void> {
+  const { partId, head } = await record(
+    organiser,
+    meetingId,
+    0,
+    (names) => [
+      { kind: "text", text: "会议认为，报告实事求是，乡村产业和人居环境都有明显改善，但建后管护仍是短板。" },
+      { kind: "text", text: `${names[3]}：部分农田的渠道建成两年就已淤塞，要明确由谁来管。` },
+      { kind: "text", text: `${names[5]}：南坪镇还有三个村在枯水期用水困难。` },
+      ...DECISIONS.map(({ text }) => ({ kind: "decision" as const, text })),
+    ],
+    now,
+  )
+  const shown = HEAD_FIELDS.map((field) => fingerprint(head[field]))
+  must(
+    "head",
+    await editHead(organiser, { meetingId, head: { ...head, mark: "常委会会议纪要", series: "云人常纪" }, shown }, now),
+  )
+  for (const [nth, { owner, unit, due }] of DECISIONS.entries()) {
+    const decision = { meetingId, partId, blockId: `demo-${nth + 3}`, owner, unit, due, supervisorId: clerk.id }
+    must("decision", await answerForDecision(organiser, decision, now))
+  }
+  const { revision } = await db().minutes.findUniqueOrThrow({ where: { meetingId } })
+  must("signature", await signMinutes(checker, { meetingId, revision }, now))
+  must("issue", await issueMinutes(organiser, { meetingId, revision }, now))
+}
+
+/** Two delegations' bulletins of the first day of last year's session. */
+async function bulletins({ organiser, today }: DemoOffice): Promise<void> {
+  const { id: eventId, startsOn: day } = await db().event.findFirstOrThrow({
+    where: { kind: "event", endsOn: { lt: today } },
+  })
+  const { delegations, living } = must("bulletins", (await bulletinsFor(organiser, eventId)) ?? undefined)
+  const staff = living.filter(({ category }) => category === "STAFF")
+  const now = at(day, "19:00")
+  const linkOf = ({ id, name }: { id: string; name: string }) =>
+    ({ kind: "delegate", eventId, participationId: id, name }) as const
+  for (const [nth, { id: groupId, confirmers }] of delegations.slice(0, 2).entries()) {
+    const recorder = must("recorder", staff[nth])
+    const [first, second] = living.filter((person) => person.groupId === groupId).slice(3)
+    const text = `代表们一致认为，政府工作报告总结成绩客观，部署任务务实。\n${first?.name}代表建议，加快农村公路提档升级。\n${second?.name}代表说，乡镇卫生院留人难，要在编制和待遇上想办法。`
+    must("recorder", await appointRecorder(organiser, { eventId, groupId, participationId: recorder.id }, now))
+    must(
+      "bulletin",
+      await writeBulletin(linkOf(recorder), { eventId, groupId, day, revision: 0, text, state: "sent" }, now),
+    )
+    const { id: bulletinId } = await db().bulletin.findFirstOrThrow({ where: { groupId } })
+    const answer = { eventId, bulletinId, revision: 1, answer: "confirmed", note: "", signedBy: "" } as const
+    must("confirmation", await answerBulletin(linkOf(must("head", confirmers[0])), answer, now))
+  }
+}
+
+/** The standing committee's last minutes are issued, and today's open with their decisions. */
+export async function minutesAndBulletins(office: DemoOffice): Promise<void> {
+  const [today, last] = await db().meeting.findMany({
+    where: { event: { bodyId: await bodyIdOf("standing") }, startsAt: { lte: office.now } },
+    orderBy: { startsAt: "desc" },
+    take: 2,
+  })
+  await issueLast(office, must("meeting", last).id, minutesAfter(must("end", last?.endsAt ?? undefined), 240))
+  const speech = (names: string[]) => [
+    { kind: "text" as const, text: `${names[2]}：建议办理要少一些“已列入计划”，多一些“已经解决”。` },
+  ]
+  await record(office.organiser, must("meeting", today).id, 1, speech, office.now)
+  await bulletins(office)
+}
