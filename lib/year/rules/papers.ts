@@ -14,10 +14,10 @@ export const STATE_MARKS: Readonly<Record<LineState, string>> = {
   calledOff: "×",
 }
 
-/** When a line is, as it stands inside its month: "5", "5–7", or nothing for the whole month. */
-export function datesInMonth({ span, from, until }: Period): string {
+/** When a line is, as it stands inside its month: 5日, 5–7日, or nothing for the whole month. */
+export function datesInMonth({ span, from, until }: Period, { t }: YearWords): string {
   if (span !== "day" && span !== "week") return ""
-  return [...new Set([from, until])].map((day) => Number(day.slice(8))).join("–")
+  return t("dates", { dates: [...new Set([from, until])].map((day) => Number(day.slice(8))).join("–") })
 }
 
 /** What templates/year.typ draws: the points of the year, and each quarter with its months. */
@@ -26,7 +26,7 @@ export function yearSheet(year: Period, lines: readonly StandingLine[], words: Y
     title: period.span === "year" ? words.t("points") : periodWords(period, words),
     lines: own.map((line) => ({
       mark: STATE_MARKS[line.state],
-      when: datesInMonth(periodOfLine(line)),
+      when: datesInMonth(periodOfLine(line), words),
       title: titleOf(line),
     })),
   })

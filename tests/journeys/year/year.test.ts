@@ -7,7 +7,8 @@ import { signedIn } from "../steps/sign-in"
 
 useBrowser()
 
-const NEXT = new Date().getFullYear() + 1
+/** The journeys' server lives in December 2026. */
+const NEXT = 2027
 const follow = (page: Page, name: string | RegExp) =>
   page.locator("main").getByRole("link", { name }).first().press("Enter")
 
@@ -48,7 +49,7 @@ test("next year's plan is proposed, and a line becomes a meeting", async () => {
   await pressButton(page, "转为督办 · 加强民生领域监督")
   await seeText(page, "查看督办事项")
   await lookInBoth(page, "year")
-  expect(await readPaper(page, "打印全年一览", "year-sheet")).toMatch(/加强民生领域监督.*审查和批准上年度决算/)
+  expect(await readPaper(page, "打印全年一览", "year-sheet")).toMatch(/^(?=.*加强民生领域监督).*审查和批准上年度决算/)
 
   await follow(page, /^8月$/)
   await seeText(page, `${NEXT}年8月工作安排`)

@@ -43,7 +43,7 @@ function Cell({ branch: { period, own }, today, words }: Props) {
                 {STATE_MARKS[line.state]}
               </span>
               <span className="min-w-0 break-words">
-                <b className="font-semibold">{datesInMonth(periodOfLine(line))}</b> {titleOf(line)}
+                <b className="font-semibold">{datesInMonth(periodOfLine(line), words)}</b> {titleOf(line)}
               </span>
             </Link>
           </li>
