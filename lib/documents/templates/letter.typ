@@ -57,7 +57,7 @@
 #let lists(data) = if data.lists.len() > 0 {
   blank(1)
   for list in data.lists {
-    par(justify: false, hanging-indent: (3 + list.label.clusters().len()) * 1em, h(2em) + text(font: heiti, list.label + "：") + list.text.split("、").map(name => if name.clusters().len() > 4 { name } else { box(name) }).join("、"))
+    par(justify: false, hanging-indent: (3 + list.label.clusters().len()) * 1em, h(2em) + text(font: heiti, list.label + "：") + list.text.split("、").map(name => if name.clusters().len() > 4 { name } else { box(baseline: 0.12em, name) }).join("、"))
   }
 }
 
