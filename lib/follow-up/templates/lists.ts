@@ -47,7 +47,7 @@ export function unitsTable(ledger: Ledger, words: Wording): ReportTable {
     title: t("units.title"),
     columns: [
       { header: t("fields.unit"), width: 20 },
-      ...counted.map((header) => ({ header, width: 8 })),
+      ...counted.map((header) => ({ header, width: header.length > 2 ? 10 : 6 })),
       { header: t("figures.fraction"), width: 11 },
       { header: t("figures.rate"), width: 10 },
     ],
@@ -61,7 +61,7 @@ export function unitsTable(ledger: Ledger, words: Wording): ReportTable {
 /** Items as they are read on paper. */
 export function linesTable(title: string, some: readonly Line[], reports: Reports, words: Wording): ReportTable {
   const { t, locale } = words
-  const widths = { number: 15, matter: 30, doers: 17, due: 14, state: 15, news: 34 } as const
+  const widths = { number: 15, matter: 30, doers: 17, due: 17, state: 15, news: 31 } as const
   const headers = (["number", "matter", "doers", "due", "state", "news"] as const).map((key) => ({
     header: t(`columns.${key}`),
     width: widths[key],
