@@ -1,6 +1,6 @@
 // The form in which a deputy writes a motion or a suggestion. It works without this script, which counts the characters, keeps the
 // draft and shows similar items while they type. Served as written, to Chromium 90 and up.
-;(() => {
+function watchWriting() {
   const form = document.getElementById("writing")
   const [length, kept, similar] = ["length", "kept", "similar"].map((id) => document.getElementById(id))
   /** Milliseconds without a key before the server is asked, and between two questions: a link may send 30 forms a minute. */
@@ -89,4 +89,8 @@
     event.returnValue = ""
   })
   count()
-})()
+}
+
+// The script stands in the head of the page, and may run before the form is there.
+if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", watchWriting)
+else watchWriting()
