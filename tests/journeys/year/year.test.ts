@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core"
-import { expect, inject, test } from "vitest"
+import { expect, test } from "vitest"
 import { useBrowser } from "@/tests/support/browser"
 import { rows } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "../steps/look"
@@ -63,7 +63,7 @@ test("next year's plan is proposed, and a line becomes a meeting", async () => {
 })
 
 test("a session leaves a lesson, and is archived with one press", async () => {
-  const { eventId } = inject("demo")
+  const [{ id: eventId }] = await rows<{ id: string }>(`select id from "Event" where kind = 'event'`)
   await rows(
     `insert into "Incident" (id, "eventId", title, place, "reportMinutes") values ('power-cut', $1, '停电', '大礼堂', 10)`,
     [eventId],
