@@ -51,7 +51,7 @@ function decisionText(
     "zh-CN",
   )
   const sentence = /[。！？.!?][”’）]?$/.test(text) ? text : `${text.replace(/[；，;,]$/, "")}。`
-  return `议定事项${number}：${sentence}${who && `（${who}）`}`
+  return `议定事项${number}：${sentence}${who && `${who}。`}`
 }
 
 const plainLine = (text: string) => ({ level: 0, text })
