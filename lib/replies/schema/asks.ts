@@ -3,7 +3,10 @@ import { reportFormat } from "@/lib/documents/schema/report"
 import { calendarDay } from "@/lib/events/schema"
 import { RATINGS, REPLY_CLASSES, REPLY_LIMITS, REQUEST_KINDS } from "./kinds"
 
-const id = z.string().max(64).regex(/^[\w-]{5,64}$/)
+const id = z
+  .string()
+  .max(64)
+  .regex(/^[\w-]{5,64}$/)
 /** The stores hold a text against its limit, so that the refusal can say by how much it is too long. */
 const typed = z
   .string()

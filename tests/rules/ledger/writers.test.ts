@@ -25,6 +25,7 @@ const LOCKED_BY_OTHERS: Record<string, string> = {
   "lib/cars/store/keep-fleet.ts": NO_ROOMS,
   "lib/cars/store/trip-state.ts": NO_ROOMS,
   "lib/cars/store/write.ts": NO_ROOMS,
+  "lib/neighbours/store/holds.ts": "people's time only, which nobody holds alone",
   "lib/privacy/store/erase.ts": "people's time only, which nobody holds alone",
 }
 

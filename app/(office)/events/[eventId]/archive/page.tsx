@@ -8,7 +8,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { type ArchiveDesk, archiveDesk } from "@/lib/archive/queries/desk"
 import type { Locale } from "@/lib/kernel/locale"
-import { momentLabel } from "@/lib/kernel/zoned"
+import { dayOf, momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -42,7 +42,7 @@ async function Standing({ desk, locale }: { desk: ArchiveDesk; locale: Locale })
   if (!made) return null
   const isBehind = outdated || pending.length > made.unmade.length
   const close =
-    event.kind === "event" && !isClosed && !isBehind ? (
+    event.kind === "event" && event.endsOn <= dayOf(clock.now(), event.zone) && !isClosed && !isBehind ? (
       <ActionButton label={t("close")} action={archiveEventAction} input={{ eventId: event.id, archived: true }} />
     ) : null
   return (
