@@ -51,7 +51,7 @@ const parsed = (text: string): URL | null => {
 }
 
 /** Whether a name, or an address in any spelling, must not be called. What cannot be read is refused. */
-export function isRefusedHost(host: string): boolean {
+function isRefusedHost(host: string): boolean {
   const bare = host.replace(/^\[|\]$/g, "")
   // A URL has one spelling for each address: decimal, octal, hexadecimal and full-width digits all become four numbers.
   const name = parsed(`http://${bare.includes(":") ? `[${bare}]` : bare}`)?.hostname.replace(/\.$/, "")
@@ -81,5 +81,5 @@ export function outgoingAddress(text: string): Outcome<string, AddressRefusal> {
 }
 
 /** Why a call brought no answer. */
-export const CALL_FAULTS = ["refused", "unreachable", "certificate", "slow", "huge"] as const
+const CALL_FAULTS = ["refused", "unreachable", "certificate", "slow", "huge"] as const
 export type CallFault = (typeof CALL_FAULTS)[number]

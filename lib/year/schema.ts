@@ -7,10 +7,9 @@ export const SPANS = ["year", "quarter", "month", "week", "day"] as const
 export type Span = (typeof SPANS)[number]
 /** 工作事项, 会议, 议题 of a body's meeting, 大会, 走访. */
 export const LINE_KINDS = ["work", "meeting", "topic", "session", "round"] as const
-export type LineKind = (typeof LINE_KINDS)[number]
 /** `calendar`: the meeting existed before the plan. */
 export const LINE_SOURCES = ["law", "rhythm", "calendar", "lastYear", "hand"] as const
-export type LineSource = (typeof LINE_SOURCES)[number]
+type LineSource = (typeof LINE_SOURCES)[number]
 
 export const YEAR_LIMITS = { lines: 500, title: 120, note: 1000, name: 100, intro: 4000, days: 31 } as const
 export const FIRST_YEAR = 2000
@@ -37,7 +36,7 @@ export const lineFields = z.object({
   noticeDays: noticeDays.nullable().default(null),
   bodyId: text(64),
 })
-export type LineFields = z.output<typeof lineFields>
+type LineFields = z.output<typeof lineFields>
 
 /** Its fields are described in prisma/schema/year.prisma. */
 export type Line = Readonly<LineFields> & {

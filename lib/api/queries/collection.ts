@@ -10,7 +10,7 @@ import type { Listing } from "../schema/common"
 import { externalIdsOf, rowIdsOf } from "./external-ids"
 
 /** Which rows are wanted, in the words of `findMany`. */
-export type Slice = {
+type Slice = {
   readonly where: { id: { gt: string } | { in: string[] } }
   readonly orderBy: { id: "asc" }
   readonly take: number

@@ -3,7 +3,7 @@ import { idInput } from "@/lib/events/schema"
 
 export const API_ROOT = "/api/v1"
 export const REQUESTS_A_MINUTE = 600
-export const USUAL_PAGE = 100
+const USUAL_PAGE = 100
 export const LARGEST_PAGE = 500
 export const LARGEST_BODY = 2_000_000
 export const LONGEST_KEY = 255

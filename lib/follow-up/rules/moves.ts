@@ -39,11 +39,10 @@ export const helpersThatAre = (who: Who, { helpers }: Pick<Item, "helpers">): He
   helpers.filter(({ unitId, personId }) => (unitId ? unitId === who.unitId : personId === who.personId))
 
 /** The responsible unit or person. */
-export const answersFor = (who: Who, { unitId, ownerId }: Pick<Item, "unitId" | "ownerId">): boolean =>
+const answersFor = (who: Who, { unitId, ownerId }: Pick<Item, "unitId" | "ownerId">): boolean =>
   who.unitId === unitId || (ownerId !== null && who.personId === ownerId)
 
-export const hasAsked = (who: Who, { askerId }: Pick<Item, "askerId">): boolean =>
-  askerId !== null && who.personId === askerId
+const hasAsked = (who: Who, { askerId }: Pick<Item, "askerId">): boolean => askerId !== null && who.personId === askerId
 
 /** A link reads the items that its holder answers for, helps with or has asked for. */
 export const mayReadItem = (party: Party, who: Who, item: Item): boolean =>

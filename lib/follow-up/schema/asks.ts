@@ -21,7 +21,7 @@ const path = z
   .default("")
 const perhapsId = idInput.nullable().default(null)
 /** An id that the sender makes up, so that what is sent twice is entered once. */
-export const ownId = z.string().regex(/^[\w-]{5,64}$/)
+const ownId = z.string().regex(/^[\w-]{5,64}$/)
 /** An ISO day, words such as 15个工作日 or 下周五, or a period with its starting day. */
 const deadline = z.union([z.string().trim().max(60), counting])
 export type WrittenDue = z.output<typeof deadline>
@@ -35,7 +35,7 @@ const helper = z.object({
 const checkPoint = z.object({ day: calendarDay, text: text(ITEM_LIMITS.title) })
 
 /** What can be changed of an item without a step. */
-export const itemDetails = z.object({
+const itemDetails = z.object({
   title: z.string().trim().min(1).max(ITEM_LIMITS.title),
   demand: text(ITEM_LIMITS.text),
   sourceKind: z.enum(SOURCE_KINDS),

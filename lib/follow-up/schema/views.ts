@@ -26,7 +26,7 @@ export const ledgerView = z.object({
 })
 export type LedgerView = z.output<typeof ledgerView>
 
-export const isoMonth = z.string().regex(/^20\d\d-(?:0[1-9]|1[0-2])$/)
+const isoMonth = z.string().regex(/^20\d\d-(?:0[1-9]|1[0-2])$/)
 export const oneCircularAsk = z.object({ month: isoMonth })
 export const circularRevisionAsk = oneCircularAsk.extend({ revision: z.int().min(0).max(1e9) })
 const paragraphs = z.string().trim().max(ITEM_LIMITS.text)

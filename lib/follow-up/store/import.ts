@@ -53,7 +53,7 @@ function stepsOf({ now, today, openFrom }: Books, itemId: string, unitId: string
 }
 
 /** Writes items with their histories. One whose number is written as the product writes it keeps that, if it is free. */
-export async function writeImported(books: Books, planned: readonly PlannedItem[]): Promise<void> {
+async function writeImported(books: Books, planned: readonly PlannedItem[]): Promise<void> {
   const { tx, now, openFrom } = books
   const unitIds = new Map<string, string>()
   for (const name of new Set(planned.flatMap(({ units }) => units))) unitIds.set(name, await unitNamed(books, name))

@@ -44,7 +44,7 @@ export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
  * Refusals: no_such_item,
  * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
  */
-export async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> {
+async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> {
   const books = await openBooks(tx, party, now)
   const found = await itemFor(party, ask.itemId, tx)
   if (!found) return refuse({ code: "no_such_item" })

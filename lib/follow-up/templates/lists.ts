@@ -59,7 +59,7 @@ export function unitsTable(ledger: Ledger, words: Wording): ReportTable {
 }
 
 /** Items as they are read on paper. */
-export function linesTable(title: string, some: readonly Line[], reports: Reports, words: Wording): ReportTable {
+function linesTable(title: string, some: readonly Line[], reports: Reports, words: Wording): ReportTable {
   const { t, locale } = words
   const widths = { number: 15, matter: 30, doers: 17, due: 17, state: 15, news: 31 } as const
   const headers = (["number", "matter", "doers", "due", "state", "news"] as const).map((key) => ({

@@ -90,7 +90,7 @@ export function withChanges(text: readonly Block[], changes: readonly TextChange
   return blocks.filter((block) => block.text.trim() !== "")
 }
 
-export const lengthOf = (blocks: readonly Block[]): number => blocks.reduce((sum, { text }) => sum + text.length, 0)
+const lengthOf = (blocks: readonly Block[]): number => blocks.reduce((sum, { text }) => sum + text.length, 0)
 
 export const fitsItem = (blocks: readonly Block[]): boolean =>
   blocks.length <= MINUTES_LIMITS.paragraphs && lengthOf(blocks) <= MINUTES_LIMITS.characters

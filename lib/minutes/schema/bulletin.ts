@@ -3,7 +3,7 @@ import { calendarDay, idInput } from "@/lib/events/schema"
 import { MINUTES_LIMITS } from "./text"
 
 /** `sent`: it waits for the head of the delegation, who confirms or returns it. */
-export const BULLETIN_STATES = ["draft", "sent", "returned", "confirmed"] as const
+const BULLETIN_STATES = ["draft", "sent", "returned", "confirmed"] as const
 export const bulletinState = z.enum(BULLETIN_STATES)
 export type BulletinState = z.output<typeof bulletinState>
 

@@ -1,7 +1,5 @@
 import { runAside } from "@/lib/platform/aside"
-import { readBusy } from "../rules/read-busy"
-
-export const readBusyFile = async (...input: Parameters<typeof readBusy>) => readBusy(...input)
+import { readBusyFile } from "./busy-file"
 
 /** A calendar full of recurring entries takes seconds. */
-export const readBusyAside = runAside("lib/neighbours/queries/read-aside", { readBusyFile })
+export const readBusyAside = runAside("lib/neighbours/queries/busy-file", { readBusyFile })

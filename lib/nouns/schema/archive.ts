@@ -36,7 +36,7 @@ export type PaperKind = (typeof PAPER_KINDS)[number]
 /** The event is a session, a small meeting or a visit, which the actor runs. Files are made in the office's language, and the page asks in the reader's. */
 export type ArchiveAsk = EventAccess & { readonly actor: UserActor; readonly now: Date; readonly locale: Locale }
 
-export type ArchiveFile = { readonly bytes: Buffer; readonly fileName: string }
+type ArchiveFile = { readonly bytes: Buffer; readonly fileName: string }
 
 /** One item (件) of the catalogue. */
 export type ArchivePaper = {

@@ -2,7 +2,7 @@ import { z } from "zod"
 
 export const PERIOD_UNITS = ["days", "workingDays", "months"] as const
 /** The most of each unit: about ten years. */
-export const LONGEST_PERIOD = { days: 3660, workingDays: 2500, months: 120 } as const
+const LONGEST_PERIOD = { days: 3660, workingDays: 2500, months: 120 } as const
 
 /** A period that runs forward from a starting day. */
 export const dayPeriod = z

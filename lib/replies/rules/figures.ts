@@ -3,9 +3,9 @@ import type { Handling, ReplyPromise } from "../schema/handling"
 import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
 import { isOverdue, isRejected, isReplying, keptOn, promisesOf, ratingIn, standsInYear } from "./state"
 
-export type Bar<Key> = { readonly key: Key; readonly count: number }
+type Bar<Key> = { readonly key: Key; readonly count: number }
 export type PromiseLine = { readonly handling: Handling; readonly promise: ReplyPromise }
-export type UnitFigures = Record<"handed" | "answered" | "inTime" | "overdue" | "satisfied" | "again", number>
+type UnitFigures = Record<"handed" | "answered" | "inTime" | "overdue" | "satisfied" | "again", number>
 
 /** The figures of a year's report. Items count once; replies count once for each unit that replies, by its latest. */
 export type YearFigures = {

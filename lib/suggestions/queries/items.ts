@@ -34,7 +34,7 @@ export const NEWEST_INTAKES: Prisma.SuggestionIntakeOrderByWithRelationInput[] =
 ]
 
 /** Motions first, then by number, and what has none by the time of handing in. */
-export const BY_NUMBER: Prisma.SuggestionOrderByWithRelationInput[] = [
+const BY_NUMBER: Prisma.SuggestionOrderByWithRelationInput[] = [
   { kind: "asc" },
   { serial: { sort: "asc", nulls: "last" } },
   { handedInAt: "asc" },

@@ -31,7 +31,7 @@ type Column =
   | "reason"
   | "items"
 
-export const isAccepted = ({ state }: Item): boolean => state === "accepted" || state === "handedOver"
+const isAccepted = ({ state }: Item): boolean => state === "accepted" || state === "handedOver"
 
 const table = (
   { t }: Words,

@@ -4,7 +4,7 @@ import { pick } from "@/lib/kernel/pick"
 import { folded } from "@/lib/names/rules/folded"
 import { ITEM_LIMITS, type ItemKind, type ItemText, TEXT_PARTS } from "../schema/item"
 
-export const TEXT_FIELDS = ["title", ...TEXT_PARTS] as const
+const TEXT_FIELDS = ["title", ...TEXT_PARTS] as const
 
 export const textOf = (fields: ItemText): ItemText => pick(fields, TEXT_FIELDS)
 
@@ -32,7 +32,7 @@ export function lengthFault(text: ItemText, longest: number): Refusal | null {
 }
 
 /** The parts that an item of this kind needs. */
-export const partsOf = (kind: ItemKind): readonly (typeof TEXT_PARTS)[number][] =>
+const partsOf = (kind: ItemKind): readonly (typeof TEXT_PARTS)[number][] =>
   kind === "motion" ? TEXT_PARTS : ["grounds", "plan"]
 
 /** The parts that an item shows: a suggestion keeps the 案由 that it had as a motion. */

@@ -87,7 +87,7 @@ export const oneIntakeAsk = z.object({ intakeId: idInput })
 
 export const deskSettingsAsk = z.object({ settings: suggestionSettings, userIds: z.array(idInput).max(200) })
 
-export const oneItemAsk = z.object({ itemId: idInput })
+const oneItemAsk = z.object({ itemId: idInput })
 export const itemsAsk = z.object({ itemIds: z.array(idInput).min(1).max(ITEM_LIMITS.bulk) })
 export const reasonAsk = itemsAsk.extend({ reason: z.string().trim().min(1).max(ITEM_LIMITS.reason) })
 /** "" = not classed; when accepting, as it is. */
@@ -99,7 +99,6 @@ export const proposalAsk = itemsAsk.extend({ proposal: z.enum(MOTION_PROPOSALS) 
 
 /** One unit; a lead unit with assisting ones; several that each reply. */
 export const HANDLING_MODES = ["alone", "lead", "separately"] as const
-export type HandlingMode = (typeof HANDLING_MODES)[number]
 const unitChoice = z.object({
   mode: z.enum(HANDLING_MODES).default("alone"),
   unit: short(100),

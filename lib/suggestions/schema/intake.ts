@@ -1,6 +1,6 @@
 /** 大会期间, 闭会期间, and a year that is known only from a ledger. */
 export const INTAKE_KINDS = ["session", "between", "ledger"] as const
-export type IntakeKind = (typeof INTAKE_KINDS)[number]
+type IntakeKind = (typeof INTAKE_KINDS)[number]
 
 /** Signers of a motion from the county up (地方组织法 art. 22). A township needs 5. */
 export const LEGAL_SIGNERS = 10

@@ -13,7 +13,7 @@ export const STANDING_STATES: readonly ItemState[] = ["handedIn", "accepted", "h
 
 /** "invited" is also the answer of somebody who has signed an earlier version. */
 export const SIGNER_ANSWERS = ["invited", "signed", "declined"] as const
-export type SignerAnswer = (typeof SIGNER_ANSWERS)[number]
+type SignerAnswer = (typeof SIGNER_ANSWERS)[number]
 
 /** 单独办理, 主办, 会办, 分别办理. */
 export const UNIT_PARTS = ["alone", "lead", "assisting", "separately"] as const
@@ -21,7 +21,7 @@ export type UnitPart = (typeof UNIT_PARTS)[number]
 
 /** What the committee proposes for a motion: the agenda of this session, or a committee's review after it. */
 export const MOTION_PROPOSALS = ["agenda", "committee"] as const
-export type MotionProposal = (typeof MOTION_PROPOSALS)[number]
+type MotionProposal = (typeof MOTION_PROPOSALS)[number]
 
 /** 案由, 案据 and 方案 (代表法 art. 15). */
 export const TEXT_PARTS = ["cause", "grounds", "plan"] as const

@@ -20,16 +20,7 @@ const periods = z.object({
   secondReply: dayPeriod.default({ amount: 1, unit: "months" }),
 })
 
-export const DEFAULT_SUBJECTS = [
-  "城建环保",
-  "农业农村",
-  "教科文卫",
-  "社会保障",
-  "工业交通",
-  "财政经济",
-  "监察司法",
-  "综合",
-]
+const DEFAULT_SUBJECTS = ["城建环保", "农业农村", "教科文卫", "社会保障", "工业交通", "财政经济", "监察司法", "综合"]
 
 /** The office's own rules for motions and suggestions. It is stored: only add to it, with defaults. */
 export const suggestionSettings = z.object({

@@ -13,10 +13,7 @@ function countedPosts(election: KeptElection): BallotCount["posts"] {
 }
 
 /** A typed sheet under the names of posts and candidates. Refuses returned_differs, write_in_unreadable, and the first fault of its sums. */
-export function readTypedSheet(
-  { boxId, returned, posts: typed }: TypedSheet,
-  election: KeptElection,
-): Outcome<BoxCount> {
+function readTypedSheet({ boxId, returned, posts: typed }: TypedSheet, election: KeptElection): Outcome<BoxCount> {
   const found = election.setup.returned?.[boxId] ?? returned
   if (found !== returned) return refuse({ code: "returned_differs", box: boxId, found, counted: returned })
   const posts = countedPosts(election)

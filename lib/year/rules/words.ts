@@ -10,7 +10,7 @@ import type { Warning } from "./warnings"
 export type YearWords = { readonly t: Say<"year">; readonly locale: Locale }
 
 const noon = (day: string): Date => new Date(`${day}T12:00:00Z`)
-export const dayWords = (day: string, { locale }: YearWords): string => shortDay(noon(day), "UTC", locale)
+const dayWords = (day: string, { locale }: YearWords): string => shortDay(noon(day), "UTC", locale)
 
 /** 2027年, 第一季度, 3月, 3月1日–3月7日, 3月5日 周五. */
 export function periodWords({ span, from, until }: Period, words: YearWords): string {

@@ -159,12 +159,14 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /api/events/[eventId]/documents/receipt",
       "GET /api/events/[eventId]/documents/tasks",
       "GET /cars/export",
+      "GET /deputy-record/paper",
       "GET /events/[eventId]/notices/phone-list",
       "GET /events/[eventId]/people/[participationId]/copy",
       "GET /events/[eventId]/people/export",
       "GET /events/[eventId]/schedule/export/[format]",
       "GET /follow-up/paper",
       "GET /rooms/week-list/file",
+      "GET /suggestions/handling/paper",
       "GET /suggestions/paper",
       "GET /veterans/paper",
     ])
@@ -200,7 +202,8 @@ describe("ids of any shape find nothing", () => {
         const { status } = await ask(route, { params: { ...own, [key]: strange }, search: ROUTES[name]?.search })
         // A document nobody knows is a wrong question; reading a notice leads back to its page, which finds nothing.
         const fine = key === "kind" ? 400 : key === "recipientId" && name.endsWith("/read") ? 303 : 404
-        expect(status, `${key}: ${strange.slice(0, 20)}`).toBe(fine)
+        const fines = [fine, key === "link" ? fine : ROUTES[name]?.strange]
+        expect(fines, `${key}: ${strange.slice(0, 20)}`).toContain(status)
       }
   })
 })

@@ -134,8 +134,8 @@ describe("deleting an event", () => {
       db().participation.count(),
       db().person.count(),
     ])
-    // Two of those who stay are members of a body, one is a driver and one a veteran.
-    expect(left).toEqual([1, 0, 0, 0, 1, 6])
+    // Three of those who stay are members of a body, one is a driver and one a veteran.
+    expect(left).toEqual([1, 0, 0, 0, 1, 7])
     const record = await db().auditEntry.findFirstOrThrow()
     expect(record).toMatchObject({ action: "event.delete", before: { people: 4, meetings: 3, tasks: 1, notices: 1 } })
   })

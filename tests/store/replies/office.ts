@@ -17,7 +17,7 @@ import { assignUnits } from "@/lib/suggestions/store/assign"
 import { enterItems, ledgerIntake } from "@/lib/suggestions/store/enter"
 import { accepted } from "../publishing/flow"
 
-export const HANDED_ON = "2026-03-10"
+const HANDED_ON = "2026-03-10"
 export const on = (day: string): Date => new Date(`${day}T02:00:00Z`)
 
 async function linkOf(desk: UserActor, holder: LinkHolder) {

@@ -51,7 +51,7 @@ afterAll(async () => {
 })
 
 /** Tables that record what happens, and room holds, which are written anew from the meetings. */
-const MOVING_ON = /^(_prisma|Audit|Step$|Occupancy$)/
+const MOVING_ON = /^(_prisma|Audit|ApiChange$|Step$|Occupancy$)/
 
 /** Every row of every table, without the counters that each change raises. */
 async function everything(): Promise<Record<string, unknown>> {

@@ -10,6 +10,8 @@ export type RouteRow = {
   readonly unrecorded?: string
   /** What must be asked for to get the file. */
   readonly search?: string
+  /** What it answers to an id that names nothing, where it reads the rest of the request first. */
+  readonly strange?: number
 }
 
 const { eventId, planId, recipientId } = WORLD
@@ -20,9 +22,9 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /admin/audit/export": { stranger: 404 },
   "GET /rooms/week-list/file": { stranger: 401, search: "?day=2027-01-12&format=xlsx" },
   "GET /meetings/[meetingId]/papers": { stranger: 401, params: { meetingId: WORLD.meetingId } },
-  "GET /meetings/[meetingId]/minutes/file": { stranger: 401, params: { meetingId: WORLD.meetingId } },
-  "POST /meetings/[meetingId]/minutes/sync": { stranger: 401, params: { meetingId: WORLD.meetingId } },
-  "GET /api/events/[eventId]/documents/bulletin": { stranger: 401, params: { eventId } },
+  "GET /meetings/[meetingId]/minutes/file": { stranger: 401, strange: 400, params: { meetingId: WORLD.meetingId } },
+  "POST /meetings/[meetingId]/minutes/sync": { stranger: 401, strange: 400, params: { meetingId: WORLD.meetingId } },
+  "GET /api/events/[eventId]/documents/bulletin": { stranger: 401, strange: 400, params: { eventId } },
   "GET /p/[link]/bulletins": { stranger: 404, params: { link } },
   "POST /p/[link]/bulletins": { stranger: 404, params: { link } },
   "GET /help/[page]/picture": { stranger: 401, params: { page: "today" }, unrecorded: "a picture of the sample" },
@@ -52,7 +54,8 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
   "GET /p/[link]/suggestions": { stranger: 404, params: { link } },
   "GET /p/[link]/suggestions/[itemId]": { stranger: 404, params: { link, itemId: SUGGESTIONS.itemId } },
-  "POST /p/[link]/suggestions/[itemId]": { stranger: 404, params: { link, itemId: SUGGESTIONS.itemId } },
+  // A new draft brings its own id, so its form comes back with what was typed.
+  "POST /p/[link]/suggestions/[itemId]": { stranger: 404, strange: 200, params: { link, itemId: SUGGESTIONS.itemId } },
   "GET /s/[token]/suggestions": { stranger: 404, params: { token: link } },
   "GET /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },
   "POST /s/[token]/suggestions/[itemId]": { stranger: 404, params: { token: link, itemId: SUGGESTIONS.itemId } },

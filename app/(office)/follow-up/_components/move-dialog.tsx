@@ -12,7 +12,7 @@ import type { OwnDays } from "@/lib/office/schema"
 import { moveItemAction } from "../actions"
 import { DueField, EvidenceFields, PersonOrName, UnitField } from "./fields"
 
-export type MoveContext = {
+type MoveContext = {
   readonly item: Item
   /** How many steps the page shows. */
   readonly seen: number

@@ -12,7 +12,7 @@ import { saveYearLineAction } from "../actions"
 
 type Named = readonly { id: string; name: string }[]
 /** A line without a revision is new. */
-export type EditedLine = Pick<Line, "id" | "year" | "span" | "day"> & Partial<Line>
+type EditedLine = Pick<Line, "id" | "year" | "span" | "day"> & Partial<Line>
 type Props = { line: EditedLine; bodies: Named; points: Named }
 
 function WhenFields({ line, span, isSitting }: { line: EditedLine; span: Span; isSitting: boolean }) {

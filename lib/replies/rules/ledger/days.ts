@@ -4,7 +4,7 @@ import { whenReader } from "@/lib/sheets/time-cells"
 import { cellText } from "./cells"
 
 /** `assumed`: a day was written without its year. */
-export type DaysOfCell = { days: readonly string[]; assumed: boolean } | { problem: string }
+type DaysOfCell = { days: readonly string[]; assumed: boolean } | { problem: string }
 
 /** Reads the days of a cell. A day without a year is the first such day from `from` on. */
 export type DayReader = (cell: Cell | undefined, from: string) => DaysOfCell

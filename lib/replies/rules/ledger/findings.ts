@@ -4,8 +4,8 @@ import type { LedgerItem } from "./read"
 import type { LedgerPart } from "./row"
 
 /** A unit's part of an item with its last day, as it stood on some day: a later reply and its rating are not there yet. */
-export type CountedPart = Pick<LedgerPart, "unit" | "answeredOn" | "rating"> & { due: string; provisional: boolean }
-export type LedgerFinding = { readonly item: LedgerItem; readonly parts: readonly CountedPart[] }
+type CountedPart = Pick<LedgerPart, "unit" | "answeredOn" | "rating"> & { due: string; provisional: boolean }
+type LedgerFinding = { readonly item: LedgerItem; readonly parts: readonly CountedPart[] }
 
 export const LEDGER_FINDINGS = ["late", "overdue", "again"] as const
 export type LedgerFindings = Record<(typeof LEDGER_FINDINGS)[number], LedgerFinding[]> & {

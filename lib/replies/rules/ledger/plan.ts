@@ -14,7 +14,7 @@ import type { LedgerItem } from "./read"
 import type { LedgerPart } from "./row"
 
 /** An item that the office has already. */
-export type KnownItem = { id: string; year: number; kind: string; number: string; title: string; isFromLedger: boolean }
+type KnownItem = { id: string; year: number; kind: string; number: string; title: string; isFromLedger: boolean }
 
 export type LedgerSituation = {
   readonly today: string

@@ -9,7 +9,7 @@ import { dayReader } from "./days"
 import { LEDGER_COLUMNS, NEEDED_COLUMNS } from "./fields"
 import { type LedgerCells, type LedgerPart, readLedgerRow } from "./row"
 
-export type LedgerProblem = CellProblem & { readonly row: number }
+type LedgerProblem = CellProblem & { readonly row: number }
 
 /** One motion or suggestion of a ledger. It has several rows where each of its units has one. */
 export type LedgerItem = {
