@@ -8,7 +8,8 @@ import { db, transaction } from "@/lib/platform/db"
 import { readBusyAside } from "../queries/read-aside"
 import { NEIGHBOUR_LIMITS as MOST } from "../schema/asks"
 import type { BusyCalendar } from "../schema/busy"
-import { takeTurn } from "./open"
+import { heldTimes } from "./holds"
+import { auditNeighbour, takeTurn } from "./open"
 import { takeState } from "./take-state"
 
 const MOST_REDIRECTS = 3
@@ -45,9 +46,17 @@ export async function fetchFeed(
   await transaction(async (tx) => {
     await takeTurn(tx)
     // Meanwhile it may have been removed or corrected, or a later fetch may have ended first.
-    const feed = await tx.neighbourFeed.findFirst({ where: { id, url } })
+    const feed = await tx.neighbourFeed.findFirst({ where: { id, url }, include: { neighbour: true } })
     if (!feed || (feed.asOf && feed.asOf > now && feed.triedAt && feed.triedAt > now)) return
-    if ("people" in read) return takeState(tx, feed, read, { asOf: now, now })
+    if ("people" in read) {
+      const { neighbour } = feed
+      const before = await heldTimes(tx, neighbour.id)
+      await takeState(tx, feed, read, { asOf: now, now })
+      // The entry also tells every server that the findings it keeps are out of date.
+      if (before !== (await heldTimes(tx, neighbour.id)))
+        await auditNeighbour(tx, { kind: "system", name: neighbour.name }, "neighbour.fetch", neighbour)
+      return
+    }
     const data = { faultNumber: 0, ...read, failingSince: feed.failingSince ?? now }
     await tx.neighbourFeed.update({ where: { id }, data })
   })

@@ -9,8 +9,20 @@ import { sharedPeriod } from "../rules/read-busy"
 import { isSameTime } from "../rules/request-state"
 import { busyTimes } from "../schema/busy"
 
+const holdsOf = (neighbourId: string) => ({ cause: NEIGHBOUR, causeId: { startsWith: neighbourId } })
+
 export const dropHolds = (tx: Tx, neighbourId: string): Promise<unknown> =>
-  tx.occupancy.deleteMany({ where: { cause: NEIGHBOUR, causeId: { startsWith: neighbourId } } })
+  tx.occupancy.deleteMany({ where: holdsOf(neighbourId) })
+
+/** Whom a neighbour holds and when, without the age, as a text to compare. */
+export async function heldTimes(tx: Tx, neighbourId: string): Promise<string> {
+  const holds = await tx.occupancy.findMany({
+    where: holdsOf(neighbourId),
+    select: { subjectId: true, causeId: true, tentative: true },
+    orderBy: [{ subjectId: "asc" }, { causeId: "asc" }],
+  })
+  return JSON.stringify(holds)
+}
 
 /**
  * Writes a neighbour's busy times into the ledger anew, where everything that plans finds them. A time that it has agreed to or proposed for that

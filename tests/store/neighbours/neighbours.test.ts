@@ -29,6 +29,7 @@ import {
 import { answerRequest, saveRequest, withdrawRequest } from "@/lib/neighbours/store/requests"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { findingStream } from "@/lib/readiness/queries/stream"
 import { previewMeeting } from "@/lib/small-meetings/queries/preview"
 import { previewAsk } from "@/lib/small-meetings/schema"
 import { officeEntries } from "@/lib/today/queries/calendar"
@@ -153,6 +154,20 @@ it("a feed that is slow, huge, broken or gone keeps its last good state, and say
   answer = (response) => response.end(theirs([]))
   await fetchDueFeeds(() => later)
   expect([(await stateNow()).feeds, await holds()]).toMatchObject([[{ asOf: later, failingSince: null }], 0])
+})
+
+it("a fetch that brings a clash shows it on the meeting at once, and only a change is logged", async () => {
+  let text = theirs([])
+  const { url } = await localServer((response) => response.end(text))
+  accepted(await subscribe(office.admin, { neighbourId, url }, MONDAY))
+  const [feed] = (await stateNow()).feeds
+  const { event } = await eventFor(office.admin, (await office.hold({ day: "2027-03-11" })).eventId)
+  const codes = async () => (await findingStream(event)).findings.map(({ code }) => code)
+  expect(await codes()).not.toContain("person_twice")
+  text = theirs([["徐兰毅", "11", "0230", "0400"]])
+  for (const minutes of [10, 20]) await fetchFeed(feed, addMinutes(MONDAY, minutes))
+  expect(await codes()).toContain("person_twice")
+  expect(await db().auditEntry.count({ where: { action: "neighbour.fetch", subjectId: neighbourId } })).toBe(1)
 })
 
 it("a request follows its joint meeting, and the agreed time that comes back is no clash", async () => {
