@@ -92,7 +92,7 @@ function RequestItem({ request, now, ...rest }: Props & { request: RequestLine }
         <p className="m-0 break-words text-[14px] text-ink-2">{answer.filter(Boolean).join(" · ")}</p>
       )}
       {request.busyThere ? <p className="m-0 text-[14px] text-amber">▲ {t("request.busyThere")}</p> : null}
-      {isAhead && isOpen ? link : null}
+      {isAhead && isOpen && link ? <div className="flex">{link}</div> : null}
       {isAhead && !isOpen && link ? (
         <details>
           <summary className="cursor-pointer py-1 text-[14px] text-blue">{t("request.showLink")}</summary>

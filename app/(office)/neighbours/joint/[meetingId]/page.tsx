@@ -42,6 +42,7 @@ export default async function JointMeetingPage({ params }: { params: Promise<{ m
   const { t, when } = words
   const now = clock.now()
   const liaisonOf = (id: string | null) => liaisons.find(({ neighbourId }) => neighbourId === id)
+  const takingPartFirst = [...neighbours].sort((a, b) => Number(!liaisonOf(a.id)) - Number(!liaisonOf(b.id)))
   const mayAsk = head.mayPlan && neighbours.length > 0 && head.time !== null && head.time.to > toMinutes(now)
   return (
     <>
@@ -51,7 +52,7 @@ export default async function JointMeetingPage({ params }: { params: Promise<{ m
       <PageHead
         title={t("joint.title")}
         lead={head.time ? when(head.time) : t("states.calledOff")}
-        actions={mayAsk ? <NewRequest words={words} neighbours={neighbours} meeting={head} /> : null}
+        actions={mayAsk ? <NewRequest words={words} neighbours={takingPartFirst} meeting={head} /> : null}
       />
       {neighbours.length === 0 ? (
         <NoNeighbours t={t} mayKeep={mayKeepNeighbours(actor)} />
