@@ -74,7 +74,7 @@ export async function cardsPage(token: string, screen: { name: string; roomId: s
       {seats.length > 0 ? (
         <ul className={`${CARD} m-0 grid list-none grid-cols-1 gap-x-6 sm:grid-cols-3`}>
           {seats.map(({ seat, label, name, path }) => (
-            <li key={seat} className="flex items-center justify-between gap-2">
+            <li key={seat} className="flex items-center gap-3">
               <a href={path} className={LINK}>
                 {label}
               </a>

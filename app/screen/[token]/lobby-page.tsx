@@ -39,7 +39,7 @@ li{display:flex;align-items:center;min-height:3.6em;border-bottom:1px solid #dad
 .what{flex:3;min-width:0;padding-right:1em;overflow-wrap:break-word}
 .what b{display:block;font-size:1.25em;line-height:1.2}
 small{font-size:.75em;color:#5b564d}
-.place{flex:1.4;min-width:0;padding-right:1em;font-size:1.1em}
+.place{flex:1.4;min-width:0;padding-right:1em;font-size:1.1em;word-break:keep-all;overflow-wrap:break-word}
 .state{flex:0 0 5.5em;text-align:right}
 .closed,.cancelled{color:#5b564d}
 .cancelled b{text-decoration:line-through}
@@ -72,7 +72,7 @@ async function dayOf(screen: ScreenHead, asked: number, now: Date, locale: Local
               <b>{title}</b>
               {session ? <small>{session}</small> : null}
             </span>
-            <span className="place">{place}</span>
+            <span className="place">{place.replace("·", "·\u200b")}</span>
             <span className="state">{t(`lobby.states.${state}`)}</span>
           </li>
         ))}
