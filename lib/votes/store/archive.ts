@@ -2,9 +2,12 @@ import { dayOf } from "@/lib/kernel/zoned"
 import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/nouns/schema/archive"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { electionsIn } from "../queries"
+import { roundTitle } from "../rules/sentences"
 import { printVoting } from "./papers"
 
 const OF_ELECTION = [
+  ["result", "result"],
   ["announcement", "result"],
   ["lists", "election"],
   ["report", "election"],
@@ -17,7 +20,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
   const t = wordsFor(locale, "archive")
   const names = wordsFor(locale, "votes")
   const headCount = { select: { meetingId: true, at: true } }
-  const [votes, elections] = await Promise.all([
+  const [votes, elections, rounds] = await Promise.all([
     db().vote.findMany({
       where: { headCount: { eventId }, annulledFor: "" },
       include: { headCount },
@@ -28,7 +31,9 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
       include: { headCount },
       orderBy: { id: "asc" },
     }),
+    electionsIn(eventId),
   ])
+  const titles = new Map(rounds.map((round) => [round.id, roundTitle(round, { t: names, locale })]))
   const ofVotes = votes.map(
     ({ id, title, at, headCount: { meetingId: meeting } }): ArchivePaper => ({
       key: id,
@@ -45,7 +50,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
         ([paper, kind]): ArchivePaper => ({
           key: `${id} ${paper}`,
           kind,
-          title: t("named", { of: title, paper: names(`paper.${paper}`) }),
+          title: `${titles.get(id) ?? title} · ${names(`paper.${paper}`)}`,
           day: counted ? dayOf(counted.at, event.zone) : undefined,
           file: () => printVoting(actor, { eventId, meeting, paper, id }, ask),
         }),

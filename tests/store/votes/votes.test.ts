@@ -1,5 +1,6 @@
 import { expect, it } from "vitest"
 import { headCountsOf } from "@/lib/attendance/queries/book"
+import { eventFor } from "@/lib/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { electionsOf, spokenVotingOf, votingFor } from "@/lib/votes/queries"
@@ -7,6 +8,7 @@ import { electionCount } from "@/lib/votes/rules/double-entry"
 import { isCarried } from "@/lib/votes/rules/vote"
 import { saveElectionAsk } from "@/lib/votes/schema/election"
 import { voteAsk } from "@/lib/votes/schema/vote"
+import { archivePart } from "@/lib/votes/store/archive"
 import {
   announceElection,
   annulElection,
@@ -165,6 +167,11 @@ it("issues ballots only before its tellers, holds sheets against the ballots ret
   await dropRules()
   accepted(await announceElection(organiser, ask, NINE))
   expect(await elected()).toEqual([["王伟"]])
+  const access = await eventFor(organiser, ask.eventId)
+  const { papers } = await archivePart({ ...access, actor: organiser, now: NINE, locale: "zh-CN" })
+  const report = papers.find(({ key }) => key === `${ask.electionId} result`)
+  expect(report).toMatchObject({ kind: "result", title: expect.stringMatching(/ · 计票结果报告单$/) })
+  expect(codeOf(await report.file())).toBe("accepted")
   // Confirmed without rules, as the releases did that asked for a majority in every round.
   await dropRules()
   expect(await elected()).toEqual([[]])
