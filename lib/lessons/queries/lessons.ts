@@ -58,15 +58,18 @@ export async function lessonsOf(
   tx: Tx = db(),
 ): Promise<Lesson[]> {
   const eventId = event.id
-  const [decided, incidents, tasks, typed, cancelled, waivers] = await Promise.all([
+  const [decided, incidents, tasks, typed, cancelled, oneOff, waivers] = await Promise.all([
     decidedLessons(eventId, tx),
     tx.incident.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
     taskRecords(eventId, tx),
     typedDuesOf(eventId, tx),
     tx.meeting.findMany({ where: { eventId, cancelledAt: { not: null } }, select: { id: true } }),
+    tx.task.findMany({ where: { eventId, oneOff: true }, select: { id: true } }),
     waiversOf(tx, eventId, findings, locale),
   ])
-  const live = tasks.filter(({ meetingId }) => !cancelled.some(({ id }) => id === meetingId))
+  const live = tasks.filter(
+    (task) => !cancelled.some(({ id }) => id === task.meetingId) && !oneOff.some(({ id }) => id === task.id),
+  )
   const happened = { now: now.getTime(), incidents, tasks: live, addedIds: new Set(typed.keys()), waivers }
   const proposed = proposeLessons(happened, wordsFor(locale, "lessons"))
   return [

@@ -11,7 +11,7 @@ export type Happened = {
   /** Milliseconds. */
   readonly now: number
   readonly incidents: readonly { id: string; title: string; place: string }[]
-  /** Without those of cancelled meetings. */
+  /** Without those of cancelled meetings, and those that an incident or a late change raised. */
   readonly tasks: readonly Pick<TaskRecord, "id" | "title" | "area" | "proof" | "dueAt" | "doneAt" | "leadDays">[]
   readonly addedIds: ReadonlySet<string>
   /** `about`: the finding in words. */

@@ -98,6 +98,9 @@ test("an event's lessons are listed, and those that are kept become tasks of the
   const done = { dueAt: at("2027-01-10", "18:00"), doneAt: at("2027-01-12", "09:00"), status: "DONE" } as const
   await db().task.updateMany({ where: { meetingId: opening, kind: "NOTICE" }, data: { ...done, title: "发出通知" } })
   await db().incident.create({ data: { eventId, title: "停电", place: "大礼堂", reportMinutes: 10 } })
+  // A step of an incident does not come again, however late it was.
+  accepted(await createTask(organiser, createTaskAsk.parse({ ...fields, eventId, title: "开启应急照明" })))
+  await db().task.updateMany({ where: { title: "开启应急照明" }, data: { ...done, oneOff: true } })
   await db().waiver.create({
     data: { eventId, findingKey: "dead_on_list::x", reason: "已核实", userId: "", userName: "" },
   })
