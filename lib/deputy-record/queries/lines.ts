@@ -75,15 +75,22 @@ async function spoken({ personIds, from, until }: Asked): Promise<OfEvent[]> {
 async function ofEvents(asked: Asked): Promise<RecordLine[]> {
   const lines = (await Promise.all([attended(asked), spoken(asked)])).flat()
   const id = { in: [...new Set(lines.map(({ eventId }) => eventId))] }
-  const events = await db().event.findMany({ where: { id }, select: { id: true, body: { select: { kind: true } } } })
+  const events = await db().event.findMany({
+    where: { id },
+    select: { id: true, kind: true, title: true, body: { select: { kind: true } } },
+  })
   const own = asked.reader
     ? await db().event.findMany({ where: { id, ...visibleEvents(asked.reader) }, select: { id: true } })
     : []
   const bodyKinds = new Map(events.map((event) => [event.id, event.body?.kind ?? "list"]))
+  const sessions = new Map(events.filter(({ kind }) => kind === "event").map((event) => [event.id, event.title]))
   const ownIds = new Set(own.map((event) => event.id))
   return lines
     .filter(({ eventId }) => bodyKinds.get(eventId) !== "staff")
-    .map(({ eventId, ...line }) => {
+    .map(({ eventId, ...found }) => {
+      // Every session has a 第一次全体会议. A speech names its session already.
+      const session = found.figure === "speech" ? undefined : sessions.get(eventId)
+      const line = session && session !== found.title ? { ...found, title: `${session} · ${found.title}` } : found
       if (ownIds.has(eventId)) return line
       return { ...line, path: undefined, title: asked.reader && bodyKinds.get(eventId) === "list" ? "" : line.title }
     })

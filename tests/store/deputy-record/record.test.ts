@@ -21,6 +21,7 @@ import { accepted, codeOf } from "../publishing/flow"
 
 freshDatabase()
 const JUNE = new Date("2027-06-01T02:00:00Z")
+const OPENING = "云溪县第十九届人民代表大会第二次会议 · 第一次全体会议"
 const VIEW = recordView.parse({})
 
 let day: OpeningDay
@@ -93,9 +94,9 @@ it("fills itself from attendance, speeches, inspections and suggestions, and a l
       ]),
     )
   })
-  expect(await linesOf("王伟", before)).toEqual(["meeting 第一次全体会议", "suggestion 修桥"])
-  expect(await linesOf("王伟")).toEqual(["meeting 第一次全体会议", "suggestion 修桥", "inspection 视察水厂"])
-  expect(await linesOf("赵四")).toEqual(["absent 第一次全体会议", "cosigned 修桥"])
+  expect(await linesOf("王伟", before)).toEqual([`meeting ${OPENING}`, "suggestion 修桥"])
+  expect(await linesOf("王伟")).toEqual([`meeting ${OPENING}`, "suggestion 修桥", "inspection 视察水厂"])
+  expect(await linesOf("赵四")).toEqual([`absent ${OPENING}`, "cosigned 修桥"])
 
   const written = {
     delegation: "南坪镇代表团",
