@@ -12,6 +12,7 @@ import { nextRound } from "@/lib/veterans/rules/repeat"
 import { mayPlanYear } from "../policy"
 import { dayIn, yearOfDay } from "../rules/periods"
 import { type Ground, proposeYear } from "../rules/propose"
+import { isUsualBreak } from "../rules/rhythm"
 import { standingLines } from "../rules/standing"
 import type { Line } from "../schema"
 import { plannedBodies } from "./bodies"
@@ -53,7 +54,9 @@ export async function proposalsOf(actor: UserActor, year: number, { now, locale 
     roundsAgain(tx, actor, year),
   ])
   const today = dayOf(now, zone)
-  const works = (day: string): boolean => workingDay(day, ownDays).works
+  const provisional = provisionalYears(dayIn(year), dayIn(year), ownDays)
+  const works = (day: string): boolean =>
+    workingDay(day, ownDays).works && !(provisional.length > 0 && isUsualBreak(day))
   const proposals = proposeYear({
     year,
     today,
@@ -65,7 +68,7 @@ export async function proposalsOf(actor: UserActor, year: number, { now, locale 
     works,
     t: wordsFor(locale, "year"),
   })
-  return { proposals, bodies, lines, today, provisional: provisionalYears(dayIn(year), dayIn(year), ownDays) }
+  return { proposals, bodies, lines, today, provisional }
 }
 
 /** The page of the proposal: each line as it would stand in the plan, with its warnings. A proposed line has its origin as its id. */

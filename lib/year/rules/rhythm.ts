@@ -1,8 +1,9 @@
 import type { BodyKind } from "@/lib/directory/schema/body"
 import { limitSettings } from "@/lib/events/schema/limits"
 import { dayAfter } from "@/lib/kernel/when/days"
+import { festivalDay } from "@/lib/kernel/when/festivals"
 import { MONTHS_APART, type Rhythm } from "../schema"
-import { dayIn, monthOfDay } from "./periods"
+import { dayIn, monthOfDay, yearOfDay } from "./periods"
 
 /** A standing committee meets every two months at least (地方组织法, art. 51). The others follow custom. */
 const USUAL: Partial<Record<BodyKind, Rhythm>> = {
@@ -35,6 +36,20 @@ export const monthsOf = ({ everyMonths, firstMonth }: Rhythm): number[] =>
   everyMonths === 0
     ? []
     : Array.from({ length: Math.floor((12 - firstMonth) / everyMonths) + 1 }, (_, at) => firstMonth + at * everyMonths)
+
+/** The first and the last day of each long holiday, counted from its festival, as the yearly notices usually set them. */
+const USUAL_BREAKS = [
+  ["春节", -1, 6],
+  ["劳动节", 0, 4],
+  ["国庆节", 0, 6],
+] as const
+
+/** Whether a day is likely to be off once the notice of its year is out, although the law may not give it. */
+export const isUsualBreak = (day: string): boolean =>
+  USUAL_BREAKS.some(([name, first, last]) => {
+    const festival = festivalDay(name, yearOfDay(day))
+    return festival ? dayAfter(festival, first) <= day && day <= dayAfter(festival, last) : false
+  })
 
 /** The first day from `wanted` on that fits, within its month; or else the last one before it. `wanted` itself when none does. */
 export function fittingDay(wanted: string, fits: (day: string) => boolean): string {

@@ -5,7 +5,7 @@ import { workingDay } from "@/lib/office/rules/working-day"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Branch, periodAround, treeOf } from "@/lib/year/rules/periods"
 import { type Ground, type PlannedBody, proposeYear } from "@/lib/year/rules/propose"
-import { rhythmOf } from "@/lib/year/rules/rhythm"
+import { isUsualBreak, rhythmOf } from "@/lib/year/rules/rhythm"
 import { type EventFact, type Happenings, standingLines } from "@/lib/year/rules/standing"
 import { monthsWithoutMeeting, plannedTime, type Surroundings, warningsOf } from "@/lib/year/rules/warnings"
 import { type Line, lineFields, SPANS } from "@/lib/year/schema"
@@ -109,6 +109,12 @@ test("a rhythm follows past meetings, but a standing committee never meets less 
   expect(rhythmOf("committee", quarterly)).toMatchObject({ everyMonths: 3, firstMonth: 3, date: 11 })
   expect(rhythmOf("standing", quarterly).everyMonths).toBe(2)
   expect(rhythmOf("list", quarterly.slice(2)).everyMonths).toBe(0)
+})
+
+test("the long holidays are expected where they usually lie", () => {
+  // 6 February 2027 is the Spring Festival.
+  const days = ["02-04", "02-05", "02-12", "02-13", "05-05", "05-06", "09-30", "10-07", "10-08"]
+  expect(days.filter((day) => isUsualBreak(`2027-${day}`))).toEqual(["02-05", "02-12", "05-05", "10-07"])
 })
 
 const bodies: PlannedBody[] = (["congress", "standing", "chairpersons"] as const).map((kind) => ({
