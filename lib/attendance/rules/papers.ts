@@ -41,7 +41,7 @@ const groupTable = ({ groups, tally }: HeadFigures, { t, common }: RegisterWords
 
 /** What stands below the title of a meeting's papers. */
 export const rollSubtitle = ({ eventTitle, title, startsAt, zone }: Roll, locale: Locale): string =>
-  `${eventTitle}\n${title} · ${momentLabel(new Date(startsAt), zone, locale)}`
+  `${eventTitle}\n${title === eventTitle ? "" : `${title} · `}${momentLabel(new Date(startsAt), zone, locale)}`
 
 /** Which count figures come from, and the doors whose scans it may lack. */
 const countSource = ({ number, at, silentDoors }: FrozenCount, zone: Zone, { t, locale }: RegisterWords): string =>
