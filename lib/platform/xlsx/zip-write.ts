@@ -3,6 +3,10 @@ import { crc32, deflateRawSync } from "node:zlib"
 export type Part = { readonly name: string; readonly text: string | Uint8Array }
 
 const VERSION = 20
+/** Debian's unzip reads the names of a zip that was made on DOS in a DOS code page, whatever its flags say. */
+const MADE_ON_UNIX = 3
+/** A plain file that all may read. */
+const FILE_MODE = 0o100644
 /** File names are UTF-8. */
 const FLAGS = 0x0800
 const DEFLATED = 8
@@ -41,10 +45,11 @@ export function writeZip(parts: readonly Part[]): Buffer {
     const label = Buffer.from(name)
     const head = commonHead(crc32(bytes), packed.length, bytes.length, label.length)
     const place = Buffer.alloc(14)
+    place.writeUInt16LE(FILE_MODE, 8)
     place.writeUInt32LE(offset, 10)
     const file = [signature(0x04034b50), head, label, packed]
     files.push(...file)
-    directory.push(signature(0x02014b50), Buffer.from([VERSION, 0]), head, place, label)
+    directory.push(signature(0x02014b50), Buffer.from([VERSION, MADE_ON_UNIX]), head, place, label)
     offset += file.reduce((sum, { length }) => sum + length, 0)
   }
   const size = directory.reduce((sum, { length }) => sum + length, 0)
