@@ -63,6 +63,8 @@ export const changeItem = (actor: Actor, ask: Change, now: Date) =>
     if (!(needsSupervisor ? follows : mayChangeItem)(actor, who, item)) return refuse({ code: "not_allowed" })
     if (ask.revision !== item.revision) return refuse({ code: "changed_meanwhile" })
     if (isPassedOn && item.state === "closed") return refuse({ code: "item_moved_on", state: item.state })
+    if (isPassedOn && (await tx.user.count({ where: { id: ask.supervisorId } })) === 0)
+      return refuse({ code: "item_no_supervisor", input: "supervisorId" })
     const known = [item.askerId, ...item.helpers.map(({ personId }) => personId)]
     const persons = [ask.askerId, ...ask.helpers.map(({ personId }) => personId)].filter((id) => !known.includes(id))
     if (!(await seesPersons(tx, actor, persons))) return refuse({ code: "no_such_person" })

@@ -224,6 +224,8 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
       "unit-replies": "not_allowed",
       "name-approver": "not_allowed",
       endorse: "no_such_leave",
+      "write-bulletin": "no_such_delegation",
+      "answer-bulletin": "no_such_bulletin",
     }
     const led = await postForm(form, tokenOfLink(LINK.id), fields)
     expect(led).toContain(refusals[form] ? `refused=${refusals[form]}` : "said=")

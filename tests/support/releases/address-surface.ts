@@ -1,6 +1,7 @@
 import path from "node:path"
 import { vi } from "vitest"
 import { readSources } from "../architecture/scan"
+import { expectConsole } from "../quiet"
 import { addTo, isObject, type Surface } from "./compare"
 import { calendarFactsOf, headingsOf, jsonFieldsOf, xmlNamesOf } from "./contents"
 import { cookieJar, LANGUAGE_COOKIE } from "./framework"
@@ -118,6 +119,8 @@ async function parametersOf(file: string, ids: Access["ids"]): Promise<string[]>
 /** The parameters in the query of every address, with their choices. */
 export async function parameterSurface(ids: Access["ids"]): Promise<Surface> {
   const surface: Surface = {}
+  // A page of a link logs that it was stopped.
+  expectConsole(/the parameters are known/)
   for (const [file, text] of readSources(ROOT, ["app"])) {
     // Loading a page takes long, and one that never names its query has no parameters.
     const mayHaveSome = file.endsWith("page.tsx") ? text.includes("searchParams") : !file.includes("[...")
