@@ -99,9 +99,10 @@ export function planEachUnit(actor: Actor, { plans, addsUnits }: z.output<typeof
 }
 
 /**
- * 交办: hands accepted items over, with all that are merged with them: to the units of the form, or else each to those that are planned
- * for it. Those that are handed over already stay as they are. Returns how many went. Refusals: hand_over_day_wrong,
- * suggestion_without_unit, and those of `onItems`, `chosenUnits`, `countFault` and `assignUnits`.
+ * 交办: hands accepted items over, with all that are merged with them, each to the units that are planned for it. The units of the form
+ * take the items without a plan, or all of them when each has one. Those that are handed over already stay as they are. Returns how many
+ * went. Refusals: hand_over_day_wrong, suggestion_without_unit, and
+ * those of `onItems`, `chosenUnits`, `countFault` and `assignUnits`.
  */
 export const handOver = (actor: Actor, ask: z.output<typeof handOverAsk>, now: Date) =>
   onItems<number>(actor, { ...ask, states: ["accepted", "handedOver"] }, now, async (writing, chosen) => {
@@ -111,8 +112,10 @@ export const handOver = (actor: Actor, ask: z.output<typeof handOverAsk>, now: D
     const items = all.filter(({ state }) => state === "accepted")
     const given = await chosenUnits(writing, ask)
     if (!given.ok) return given
+    const planOf = (item: Item): readonly ItemUnit[] => (all.find(({ id }) => id === item.mergedIntoId) ?? item).units
+    const replacesPlans = given.value.length > 0 && items.every((item) => planOf(item).length > 0)
     const unitsOf = (item: Item): readonly ItemUnit[] =>
-      given.value.length > 0 ? given.value : (all.find(({ id }) => id === item.mergedIntoId) ?? item).units
+      replacesPlans || planOf(item).length === 0 ? given.value : planOf(item)
     const { zone } = await officeSettingsOf(tx)
     const from = latest(...items.map(({ handedInAt }) => dayOf(handedInAt ?? now, zone)))
     if (day < from || day > dayOf(now, zone)) return refuse({ code: "hand_over_day_wrong", input: "day", from })

@@ -132,7 +132,15 @@ it("items are sent back, numbered, merged and handed over once, each unit with a
     state: "accepted",
     units: [{ name: "交通局", part: "lead" }, { name: "财政局" }],
   })
-  expect(accepted(await hand({ itemIds: [first] }))).toBe(2)
+  const unplanned = await handedIn(session, [3], { title: "关于修渠的建议" })
+  accepted(await acceptItems(organiser, { itemIds: [unplanned], subject: "" }, LATE))
+  const unitsAfter = async (fields: object) => {
+    accepted(await hand(fields))
+    return (await Promise.all([first, second, unplanned].map(itemOf))).map(({ units }) => units[0]?.name)
+  }
+  expect(await unitsAfter({ itemIds: [first, unplanned], unit: "财政局" })).toEqual(["交通局", "交通局", "财政局"])
+  accepted(await takeBackHandOver(organiser, { itemIds: [first], reason: "单位有误" }, LATE))
+  expect(await unitsAfter({ itemIds: [first], unit: "财政局" })).toEqual(["财政局", "财政局", "财政局"])
 })
 
 it("a unit is proposed from a similar item of an earlier time, also from a restored back-up", async () => {
@@ -155,9 +163,9 @@ it("a unit is proposed from a similar item of an earlier time, also from a resto
       plan: "清淤。",
     }),
     await handedIn(session, [2], {
-      title: "关于增设图书馆的建议",
+      title: "关于维修乡镇图书馆分馆屋顶的建议",
       cause: "",
-      grounds: "无处借书。",
+      grounds: "居民无处借书，旧馆年久破损，雨天无法开放，读者意见很大。",
       plan: "新建分馆。",
     }),
   ]
