@@ -26,6 +26,10 @@ export function classText(letter: ReplyClass, { t, classes }: ReplyWords): strin
 export const numberText = (number: string, t: Say<"replies">): string =>
   /^\d+$/.test(number) ? t("numbered", { number }) : number
 
+/** The number in a list of both kinds. Motions are numbered apart, so theirs says so: 议案第1号. */
+export const listedNumber = ({ kind, number }: Pick<HandledItem, "kind" | "number">, t: Say<"replies">): string =>
+  kind === "motion" && /^\d+$/.test(number) ? t("motionNumbered", { number }) : number
+
 export const itemText = ({ number, title }: Pick<HandledItem, "number" | "title">, t: Say<"replies">): string =>
   `${numberText(number, t)} ${title}`.trim()
 

@@ -4,7 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated } from "@/lib/kernel/listed"
 import type { PromiseLine } from "../rules/figures"
 import { isReplying, ratingIn, stateOf } from "../rules/state"
-import { promiseDueText, promiseStateText, type ReplyWords, ratingText } from "../rules/words"
+import { listedNumber, promiseDueText, promiseStateText, type ReplyWords, ratingText } from "../rules/words"
 import type { Handling } from "../schema/handling"
 
 const LEDGER_WIDTHS = [
@@ -37,7 +37,7 @@ export function ledgerPaper(
     const last = replies.at(-1)
     const rating = last && ratingIn(last)
     return [
-      item.number,
+      listedNumber(item, t),
       item.title,
       item.signers[0]?.name ?? "",
       handling.unitName,
@@ -70,7 +70,7 @@ export function promisesPaper(
   const rows = lines.map(({ handling: { item, unitName }, promise }) => {
     const report = promise.reports.at(-1)
     return [
-      `${item.year} · ${item.number}`,
+      `${item.year} · ${listedNumber(item, t)}`,
       item.title,
       unitName,
       promise.text,
@@ -85,7 +85,7 @@ export function promisesPaper(
     [t("fields.title"), 13],
     [t("unit"), 8],
     [t("promise.text"), 16],
-    [t("promise.due"), 8],
+    [t("promise.due"), 11],
     [t("promise.latest"), 16],
     [t("fields.rating"), 6],
     [t("state"), 6],

@@ -11,6 +11,8 @@ const officialDay = (day: string, { t }: ReplyWords): string => {
   return t("letter.day", { year, month, date })
 }
 
+const withFullStop = (text: string): string => (/[。！？.!?][”）]?$/u.test(text) ? text : `${text}。`)
+
 const HEADING = /^[一二三四五六七八九十]{1,3}、[^。；]{1,30}$/u
 const SUBHEADING = /^（[一二三四五六七八九十]{1,3}）[^。；]{1,24}$/u
 
@@ -47,7 +49,9 @@ export function replyLetter(handling: Handling, reply: Reply, office: string, wo
     t("letter.opening", { count: deputies.length, title: item.title, round }),
     ...reply.text.split("\n"),
     ...(promise
-      ? t("letter.promise", { text: promise.text, day: officialDay(promise.promisedBy, words) }).split("\n")
+      ? t("letter.promise", { text: withFullStop(promise.text), day: officialDay(promise.promisedBy, words) }).split(
+          "\n",
+        )
       : []),
     t("letter.closing", { count: deputies.length }),
   ]

@@ -2,7 +2,7 @@ import { reportTable } from "@/lib/documents/rules/report"
 import type { ReportBars, ReportPaper, ReportTable } from "@/lib/documents/schema/report"
 import type { YearFigures } from "../rules/figures"
 import { stateOf } from "../rules/state"
-import { classText, type ReplyWords } from "../rules/words"
+import { classText, listedNumber, type ReplyWords } from "../rules/words"
 
 /** The units with most items that the chart shows. The table has them all. */
 const UNITS_CHARTED = 15
@@ -93,7 +93,7 @@ export function reportSections(figures: YearFigures, words: ReplyWords): ReportS
         [...head, [t("key.leader"), 5], [t("state"), 6]],
         keyItems.map((handling) => {
           const { item, unitName } = handling
-          return [item.number, item.title, unitName, item.key?.name ?? "", t(`states.${stateOf(handling)}`)]
+          return [listedNumber(item, t), item.title, unitName, item.key?.name ?? "", t(`states.${stateOf(handling)}`)]
         }),
       ),
     ),
@@ -104,7 +104,7 @@ export function reportSections(figures: YearFigures, words: ReplyWords): ReportS
       reportTable(
         "",
         [...head, [t("fields.dueOn"), 6]],
-        overdue.map(({ item, unitName, dueOn }) => [item.number, item.title, unitName, dueOn]),
+        overdue.map(({ item, unitName, dueOn }) => [listedNumber(item, t), item.title, unitName, dueOn]),
       ),
     ),
     section(

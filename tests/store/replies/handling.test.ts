@@ -277,6 +277,16 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
     items: { all: 3, answered: 3 },
     replies: { handed: 4, answered: 4, inTime: 3, rated: 3, satisfied: 1, again: 2, overdue: 2 },
   })
+  // A motion and a suggestion share a number, and one that was turned into a suggestion keeps its title.
+  await db().suggestion.updateMany({ where: { title: "关于停车的建议" }, data: { kind: "motion", number: "1" } })
+  await db().suggestion.updateMany({ where: { title: "关于供水的建议" }, data: { title: "关于供水的议案" } })
+  for (const locale of ["zh-CN", "en"] as const) {
+    const { bytes } = accepted(
+      await printYearPaper(desk, { paper: "ledger", year: 2025, format: "xlsx" }, { now, locale }),
+    )
+    const { rows } = accepted(await previewLedger(desk, { file: { name: "台账.xlsx", bytes }, choices: null }, now))
+    expect(rows.map(({ status }) => status)).toEqual(["unchanged", "unchanged", "unchanged"])
+  }
   const paper = accepted(
     await printYearPaper(desk, { paper: "report", year: 2025, format: "pdf" }, { now, locale: "zh-CN" }),
   )

@@ -95,14 +95,14 @@ export function linkPage(
   { title, back, words, done, refused, isFormShown }: Frame,
   content: ReactNode,
 ): Promise<Response> {
-  const { t, locale } = words
+  const { t } = words
   const result = SAID.find((key) => key === done)
   const typed = ["text", "promise", "reason"].map((name) => refused?.typed[name]).filter(Boolean)
   return htmlPage(
     { title },
     <div className="flex flex-col gap-3 px-4 py-4">
       <a href={back} className={LINK}>
-        ← {wordsFor(locale, "delegate")("noticeBack")}
+        ← {t("link.back")}
       </a>
       <h1 className="m-0 break-words font-bold text-[1.3em]">{title}</h1>
       {refused ? (

@@ -51,8 +51,14 @@ const unitChoice = (name: string): string => `unit:${fingerprint(folded(name))}`
 export const signerName = (written: string): string =>
   written.replace(/(?:代表)?(?:等(?:\d{1,3}[人名位]?)?(?:代表)?)?$/u, "") || written
 
+const MOTION_MARK = /^(?:议案|motion)/iu
+
+/** What finds an item among the office's: 议案第1号 is the motion 1. */
+const itemKey = (year: number, kind: string, number: string): string =>
+  [year, kind, numberKey(number.replace(MOTION_MARK, ""))].join()
+
 const kindOf = ({ number, title }: LedgerItem): ItemKind =>
-  /议案$/u.test(title) || /^议案/u.test(number) ? "motion" : "suggestion"
+  /议案$/u.test(title) || MOTION_MARK.test(number) ? "motion" : "suggestion"
 
 const error = (field: string, code: string, data?: CellProblem["data"]): CellProblem => ({
   field,
@@ -125,7 +131,7 @@ export function planLedger(
 ): LedgerPlan {
   const plan: Omit<LedgerPlan, "digest" | "unknownUnits"> = { rows: [], creates: [], additions: [] }
   const unknown = new Map<string, string>()
-  const knownByNumber = groupedBy(known, ({ year, kind, number }) => [year, kind, numberKey(number)].join())
+  const knownByNumber = groupedBy(known, ({ year, kind, number }) => itemKey(year, kind, number))
   const byItem = groupedBy(handlings, ({ item }) => item.id)
   const taken = new Set<string>()
   let year = Number(
@@ -148,9 +154,11 @@ export function planLedger(
     // An item that is not handed over yet belongs to the year of the one above it.
     year = Number(parts.find(({ handedOn }) => handedOn)?.handedOn?.slice(0, 4) ?? year)
     const kind = kindOf(item)
-    const key = [year, kind, numberKey(number)].join()
+    const key = itemKey(year, kind, number)
     const sameNumber = knownByNumber.get(key) ?? []
-    const same = sameNumber.find((other) => folded(other.title) === folded(title))
+    // A motion that was turned into a suggestion keeps its title.
+    const suggestions = knownByNumber.get(itemKey(year, "suggestion", number)) ?? []
+    const same = [...sameNumber, ...suggestions].find((other) => folded(other.title) === folded(title))
     if (!same && !hasErrors(problems) && (taken.has(key) || sameNumber.some(({ isFromLedger }) => isFromLedger)))
       problems.push(error("number", "handling_ledger_number_taken", { value: number, year: String(year) }))
     const cells = Object.fromEntries(

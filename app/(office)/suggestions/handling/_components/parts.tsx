@@ -5,6 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PlainTable } from "@/components/ui/plain-table"
 import { isHard, isOverdue, owesReply, ratingIn, stateOf, waitingRequest } from "@/lib/replies/rules/state"
+import { listedNumber } from "@/lib/replies/rules/words"
 import type { Handling } from "@/lib/replies/schema/handling"
 import type { HandlingState } from "@/lib/replies/schema/kinds"
 import { NameLink } from "../../../directory/_components/frame"
@@ -72,7 +73,7 @@ export function HandlingTable({
       </div>
     )
     return [
-      ...(ofOneItem ? [] : [item.number, title]),
+      ...(ofOneItem ? [] : [listedNumber(item, t), title]),
       <div key="unit">
         {ofOneItem ? <NameLink href={handlingPath(handling)}>{unitName}</NameLink> : unitName}
         <Aside>{part === "alone" ? "" : t(`parts.${part}`)}</Aside>
