@@ -102,7 +102,7 @@ export async function ledgerPage(actor: Actor, { view, order, q, page }: LedgerV
       leader: [{ asker: { name: "asc" } }, { askerName: "asc" }],
     } as const
     const found = await itemsWhere(db(), where, {
-      orderBy: [...first[order], { endedOn: "desc" }, { id: "desc" }],
+      orderBy: [...first[order], { endedOn: "desc" }, { due: "asc" }, { id: "desc" }],
       skip,
       take,
     })
@@ -128,7 +128,11 @@ export async function digestFor(actor: Actor, leader: string, now: Date) {
   const { zone, ownDays } = await officeSettingsOf()
   const today = dayOf(now, zone)
   const since = dayOf(new Date(now.getTime() - DIGEST_DAYS * 86_400_000), zone)
-  const items = await itemsWhere(db(), { OR: [currentOn(today), { endedOn: { gte: since } }] })
+  const items = await itemsWhere(db(), {
+    // Who asked for these is a deputy, not a leader.
+    sourceKind: { notIn: ["suggestion", "promise"] },
+    OR: [currentOn(today), { endedOn: { gte: since } }],
+  })
   const leaders = [...new Set(items.map(({ asker }) => asker))].filter(Boolean).sort((a, b) => a.localeCompare(b, "zh"))
   const name = leader || (leaders.includes(actor.name) ? actor.name : (leaders[0] ?? ""))
   const asked = byUrgency(

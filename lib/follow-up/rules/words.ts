@@ -38,6 +38,7 @@ export function stepText(step: ShownStep, before: readonly ShownStep[], words: W
   return words.t(`steps.${step.kind}`, {
     by: step.byName,
     to: [step.unit, step.owner].filter(Boolean).join(" "),
+    forOther: String(step.byUserId !== null && step.byName !== step.owner),
     approver: step.approver,
     dated: String(step.due !== null),
     due: step.due ? dayText(step.due, words) : "",

@@ -14,6 +14,11 @@ type Parts = Pick<LetterPaper, "number" | "signedBy" | "addressees" | "body"> &
   Partial<Pick<LetterPaper, "tables" | "contact" | "copiesTo">> & { readonly title: string; readonly day: string }
 
 const fullDate = (day: string): string => officialDate(new Date(day), "UTC")
+/** A day in the text of a paper. One of another year is written out with its year. */
+const paperDay = (day: string, words: Wording): string =>
+  words.locale === "zh-CN" && day.slice(0, 4) !== words.today.slice(0, 4) ? fullDate(day) : dayText(day, words)
+/** The title of a decision is a whole sentence, which loses its full stop within another. */
+const titleWithin = ({ title }: Item): string => title.replace(/。$/, "")
 const paragraphs = (text: string): Body =>
   text
     .split("\n")
@@ -87,7 +92,12 @@ export function slipLetter(item: Item, { step, count, lamp }: Slip, issuer: stri
   const { t } = words
   const number = numberText(item, t)
   const text = [
-    t("paper.slipOpening", { title: item.title, number, handedOn: fullDate(item.handedOn), due: fullDate(item.due) }) +
+    t("paper.slipOpening", {
+      title: titleWithin(item),
+      number,
+      handedOn: fullDate(item.handedOn),
+      due: fullDate(item.due),
+    }) +
       (lamp
         ? t("paper.slipLamp", { day: fullDate(step.day), why: lampText(lamp, t), colour: t(`colours.${lamp.colour}`) })
         : ""),
@@ -140,10 +150,10 @@ export function circularBody(circular: Circular, ledger: Ledger, words: Wording)
   const named = lagging.slice(0, NAMED).map((line, at) =>
     t("circular.laggard", {
       position: at + 1,
-      title: line.title,
+      title: titleWithin(line),
       number: numberText(line, t),
       unit: line.unit,
-      day: dayText(line.due, words),
+      day: paperDay(line.due, words),
       why: line.lamp ? lampText(line.lamp, t) : "",
     }),
   )

@@ -9,6 +9,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
+import { resolveScope } from "@/lib/meetings/rules/resolve"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { personsNamed } from "@/lib/people/queries/joinable"
 import { type decisionAsk, minutesPath } from "../schema/minutes"
@@ -92,11 +93,14 @@ const cut = (text: string, most: number): string =>
 
 /** Opens a follow-up item for each decision that has none. Refusals: those of `openItemIn`. */
 export async function handOverDecisions(
-  { tx, written, meeting, day, event }: InMinutes,
+  { tx, written, meeting, ground, day, event }: InMinutes,
   actor: Actor,
   number: string,
   now: Date,
 ): Promise<Outcome<null>> {
+  const { participants } = ground.plan
+  const chairs = resolveScope(meeting.scopes, participants, ["CHAIR"])
+  const [chair, coChair] = participants.filter(({ id }) => chairs.has(id))
   for (const decision of written.items.flatMap(({ decisions }) => decisions).filter(({ itemId }) => itemId === null)) {
     const { id, text, unit, ownerId, owner, supervisorId, due } = decision
     const draft = {
@@ -106,6 +110,8 @@ export async function handOverDecisions(
       sourceId: id,
       sourceText: cut(`${written.head.title.replaceAll("\n", "")}（${number}）`, ITEM_LIMITS.short),
       sourcePath: `${minutesPath(meeting.id)}/issue`,
+      // By name only: the decision is the meeting's, so its chair gets no right to extend it.
+      askerName: chair && !coChair ? cut(chair.name, ITEM_LIMITS.name) : "",
       unit,
       ownerId,
       ownerName: owner,

@@ -5,8 +5,9 @@ import { circularOf } from "@/lib/follow-up/queries/circulars"
 import { previewLedger } from "@/lib/follow-up/queries/import"
 import { itemFor, wholeItem } from "@/lib/follow-up/queries/items"
 import { ledgerOn } from "@/lib/follow-up/queries/ledger"
-import { ledgerPage } from "@/lib/follow-up/queries/pages"
+import { digestFor, ledgerPage } from "@/lib/follow-up/queries/pages"
 import { figuresOf } from "@/lib/follow-up/rules/figures"
+import { stepText } from "@/lib/follow-up/rules/words"
 import { changeItemAsk, type ItemDraft, itemAsk, type MoveDraft, moveAsk } from "@/lib/follow-up/schema/asks"
 import { type LinkParty, MOVE_KINDS, type Party } from "@/lib/follow-up/schema/item"
 import { ledgerView } from "@/lib/follow-up/schema/views"
@@ -16,9 +17,11 @@ import { importLedger } from "@/lib/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/store/items"
 import { chaseItems } from "@/lib/follow-up/store/jobs"
 import { printFollowUpList, printItemPaper } from "@/lib/follow-up/store/papers"
+import { circularBody } from "@/lib/follow-up/templates/letters"
 import { enterHolidayNotice } from "@/lib/holidays/store"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
@@ -180,4 +183,30 @@ test("a ledger is imported once, its export reads back, and a merged unit keeps 
   expect((await ledgerOn(db(), { day: "2025-06-30" }, now)).lines.find(({ title }) => title === "排涝")?.unit).toBe(
     "县交通局",
   )
+})
+
+test("a search goes by deadline, deputies are no leaders, a clerk's acceptance says so, and a circular writes dates out", async () => {
+  const [day, later] = ["2019-12-02", "2020-01-31"]
+  const first = accepted(await open(day, { title: "加固东堤。", deadline: "2019-12-20", askerName: "崔毅" }))
+  accepted(
+    await open(day, { title: "加固西堤", deadline: "2019-12-27", sourceKind: "suggestion", askerName: "代表甲" }),
+  )
+  const { steps } = accepted(await enter(administrator, first.id, day, { kind: "accept" }))
+  const words = { t: wordsFor("zh-CN", "followUp"), locale: "zh-CN", today: later } as const
+  const lines = (await ledgerPage(clerk, ledgerView.parse({ q: "加固" }), on(later)))?.list.rows ?? []
+  accepted(await draftCircular(clerk, { month: "2020-01" }, on("2031-05-01")))
+  const made = await circularOf("2020-01", on("2031-05-01"))
+  expect({
+    found: lines.map(({ due }) => due),
+    leaders: (await digestFor(clerk, "", on(day)))?.leaders,
+    accepted: steps.map((step) => stepText(step, [], words)).at(-1),
+    named:
+      made &&
+      circularBody(made.circular, { day: later, lines }, words).find(({ text }) => text.startsWith("1．"))?.text,
+  }).toEqual({
+    found: ["2019-12-20", "2019-12-27"],
+    leaders: ["崔毅"],
+    accepted: `县水利局 程子杰接收（${administrator.name}代录）`,
+    named: expect.stringContaining("加固东堤（督〔2019〕1号），由县水利局承办，期限2019年12月20日，"),
+  })
 })

@@ -162,6 +162,7 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
   expect(await db().followUpItem.findMany({ include: { owner: true, unit: true } })).toMatchObject([
     {
       title: decided.text,
+      askerName: "李龚",
       due: "2027-01-27",
       supervisorId: checker.id,
       owner: { name: "赵四" },

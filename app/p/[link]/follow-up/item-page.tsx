@@ -3,7 +3,7 @@ import { Timeline } from "@/components/follow-up/timeline"
 import { FactList } from "@/components/ui/fact-list"
 import { itemPage } from "@/lib/follow-up/queries/item-page"
 import { partyIn } from "@/lib/follow-up/queries/own"
-import { factsOf, lampText, numberText } from "@/lib/follow-up/rules/words"
+import { dayText, factsOf, lampText, numberText } from "@/lib/follow-up/rules/words"
 import { isStillOpen, type ShownStep } from "@/lib/follow-up/schema/item"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -105,6 +105,9 @@ export async function ownItemPage(
       </div>
       {item.state === "done" ? (
         <p className="m-0 text-ink-2">{t("next.done", { supervisor: item.supervisor })}</p>
+      ) : null}
+      {item.askedDue ? (
+        <p className="m-0 text-ink-2">{t("next.asked", { day: dayText(item.askedDue, words) })}</p>
       ) : null}
       {item.linkPath && isStillOpen(item.state) && holder.personId === null ? (
         <a href={`${home}/${item.linkPath}`} className={`${CARD} font-semibold text-blue`}>

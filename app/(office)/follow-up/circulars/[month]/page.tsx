@@ -17,8 +17,9 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { DeleteCircular } from "../../_components/going"
+import { IssueCircular } from "../../_components/issue-circular"
 import { PAPERS } from "../../_components/wording"
-import { issueCircularAction, recallCircularAction, saveCircularAction } from "../../actions"
+import { recallCircularAction, saveCircularAction } from "../../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("followUp"))("circular.title") }
@@ -76,21 +77,21 @@ export default async function CircularPage({ params }: { params: Promise<{ month
   const words = { t, locale: await currentLocale(), today: ledger.day }
   const units = unitsTable(ledger, words)
   const isEdited = !issuedAt && mayKeepFollowUp(actor)
-  const turn = issuedAt ? "recall" : "issue"
   const paper = `${PAPERS}?paper=circular&id=${month}`
   const actions = (
     <>
       <FileLink href={paper}>{t("export.print")}</FileLink>
       <FileLink href={`${paper}&format=docx`}>{t("export.word")}</FileLink>
       {isEdited ? <DeleteCircular month={month} revision={revision} /> : null}
-      {mayRunFollowUp(actor) ? (
+      {mayRunFollowUp(actor) && !issuedAt ? (
+        <IssueCircular month={month} revision={revision} day={circular.day} />
+      ) : null}
+      {mayRunFollowUp(actor) && issuedAt ? (
         <FormDialog
-          key={turn}
-          tone={issuedAt ? "plain" : "primary"}
-          label={t(`circular.${turn}`)}
-          lead={t(`circular.${turn}Lead`, { day: circular.day })}
-          submit={t(`circular.${turn}`)}
-          action={issuedAt ? recallCircularAction : issueCircularAction}
+          label={t("circular.recall")}
+          lead={t("circular.recallLead", { day: circular.day })}
+          submit={t("circular.recall")}
+          action={recallCircularAction}
           fixed={{ month, revision }}
         />
       ) : null}

@@ -2,10 +2,12 @@ import { getTranslations } from "next-intl/server"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { Callout, Panel } from "@/components/ui/panel"
+import { linesOf } from "@/lib/follow-up/rules/figures"
 import { dayOf } from "@/lib/kernel/zoned"
 import { decisionChoices } from "@/lib/minutes/queries/choices"
 import { openDecisionsBefore } from "@/lib/minutes/queries/open-decisions"
 import { minutesPath } from "@/lib/minutes/schema/minutes"
+import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { clock } from "@/lib/platform/clock"
 import { ChoiceLists } from "./_components/choice-lists"
 import { MinutesFrame, type MinutesPageProps, openPage, titleOfPage } from "./_components/frame"
@@ -30,10 +32,12 @@ export default async function MinutesPage(props: MinutesPageProps) {
     openPage(props),
     getTranslations("minutes"),
   ])
-  const { row, written, stage, meeting, event } = desk
+  const { row, written, stage, meeting } = desk
+  const [earlier, { zone, ownDays }] = await Promise.all([openDecisionsBefore(meetingId), officeSettingsOf()])
+  const today = dayOf(clock.now(), zone)
   const opening = (
     <>
-      <OpenDecisions items={await openDecisionsBefore(meetingId)} today={dayOf(clock.now(), event.zone)} />
+      <OpenDecisions day={today} lines={linesOf(earlier, today, ownDays)} />
       <HeadPanel desk={desk} editable={editable} />
     </>
   )
@@ -48,6 +52,8 @@ export default async function MinutesPage(props: MinutesPageProps) {
     )
   }
   const { supervisors, shown, people, units } = await decisionChoices(actor, desk)
+  const lastSupervisorId =
+    written.items.flatMap(({ decisions }) => decisions).findLast(({ supervisorId }) => supervisorId)?.supervisorId ?? ""
   const path = minutesPath(meetingId)
   const next = (
     <LinkButton tone={editable ? "primary" : "plain"} href={`${path}/issue`}>
@@ -74,7 +80,7 @@ export default async function MinutesPage(props: MinutesPageProps) {
               stored={{ blocks, revision }}
               votes={votes}
               decisions={answering.map(shown)}
-              place={{ meetingId, partId, supervisors }}
+              place={{ meetingId, partId, supervisors, lastSupervisorId }}
             />
           </ItemPanel>
         ))}

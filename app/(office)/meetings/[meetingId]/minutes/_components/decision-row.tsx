@@ -17,6 +17,8 @@ export type DecisionPlace = {
   readonly meetingId: string
   readonly partId: string
   readonly supervisors: readonly { id: string; name: string }[]
+  /** Proposed for a decision whose form has never been saved. */
+  readonly lastSupervisorId: string
 }
 type Props = { place: DecisionPlace; blockId: string; text: string; decision?: ShownDecision; editable: boolean }
 
@@ -24,7 +26,13 @@ type Props = { place: DecisionPlace; blockId: string; text: string; decision?: S
 const SHORT = 16
 
 /** Who answers for one decision, what it still lacks, and the form for both. */
-export function DecisionRow({ place: { supervisors, ...place }, blockId, text, decision, editable }: Props) {
+export function DecisionRow({
+  place: { supervisors, lastSupervisorId, ...place },
+  blockId,
+  text,
+  decision,
+  editable,
+}: Props) {
   const t = useTranslations("minutes")
   const locale = useLocale()
   const gaps = decision?.gaps ?? (["owner", "supervisor", "due"] as const)
@@ -82,7 +90,11 @@ export function DecisionRow({ place: { supervisors, ...place }, blockId, text, d
             maxLength={100}
             defaultValue={decision?.unit}
           />
-          <SelectField name="supervisorId" label={t("decision.supervisor")} defaultValue={decision?.supervisorId ?? ""}>
+          <SelectField
+            name="supervisorId"
+            label={t("decision.supervisor")}
+            defaultValue={decision ? (decision.supervisorId ?? "") : lastSupervisorId}
+          >
             <option value="">{t("decision.later")}</option>
             {namedOptions(supervisors)}
           </SelectField>

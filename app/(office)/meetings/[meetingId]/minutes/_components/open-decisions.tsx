@@ -1,29 +1,36 @@
-import { useTranslations } from "next-intl"
-import { Badge } from "@/components/ui/badge"
+import { useLocale, useTranslations } from "next-intl"
+import { ItemBadge } from "@/components/follow-up/state-badge"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
-import { type Item, itemPath } from "@/lib/follow-up/schema/item"
+import type { Ledger } from "@/lib/follow-up/rules/figures"
+import { firstDueText, lampText } from "@/lib/follow-up/rules/words"
+import { itemPath } from "@/lib/follow-up/schema/item"
 
-/** The decisions of the series that are still followed up, as they stand today. */
-export function OpenDecisions({ items, today }: { items: readonly Item[]; today: string }) {
+/** The decisions of the series that are still followed up, as the ledger has them today. */
+export function OpenDecisions({ day, lines }: Ledger) {
   const t = useTranslations("minutes")
-  if (items.length === 0) return null
+  const followUp = useTranslations("followUp")
+  const locale = useLocale()
+  if (lines.length === 0) return null
   return (
-    <Panel title={t("open.title")} aside={t("open.count", { count: items.length })}>
+    <Panel title={t("open.title")} aside={t("open.count", { count: lines.length })}>
       <ul className="m-0 list-none divide-y divide-line-2 p-0">
-        {items.map(({ id, title, unit, owner, due, state, sourceText }) => {
-          const standing = state === "done" ? "done" : due < today ? "overdue" : "atWork"
+        {lines.map((line) => {
+          const facts = [
+            line.unit,
+            line.owner,
+            t("decision.dueOn", { due: line.due }),
+            firstDueText(line, { t: followUp, locale, today: day }),
+            line.lamp ? lampText(line.lamp, followUp) : "",
+            line.sourceText,
+          ]
           return (
-            <li key={id} className="break-words px-4 py-2">
-              <Link href={itemPath(id)} className="text-blue">
-                {title}
+            <li key={line.id} className="break-words px-4 py-2">
+              <Link href={itemPath(line.id)} className="text-blue">
+                {line.title}
               </Link>{" "}
-              <Badge mark tone={standing === "overdue" ? "seal" : "neutral"}>
-                {t(`open.${standing}`)}
-              </Badge>
-              <p className="m-0 text-ink-2 text-sm">
-                {[unit, owner, t("decision.dueOn", { due }), sourceText].filter(Boolean).join(" · ")}
-              </p>
+              <ItemBadge line={line} t={followUp} />
+              <p className="m-0 text-ink-2 text-sm">{facts.filter(Boolean).join(" · ")}</p>
             </li>
           )
         })}
