@@ -37,6 +37,10 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
   )
 }
 
+/** Closing punctuation leaves the right half of its square empty, and a justified line may set the next character into it. */
+const inkEnd = ({ text, right, size }: TextPage["boxes"][number]): number =>
+  /[。，、；：）]$/.test(text) ? right - size / 2 : right
+
 /** Pairs of texts that lie over each other by more than a hair, or text that leaves the page. */
 export function collisions({ boxes, width, height }: TextPage): string[] {
   const hair = 0.12
@@ -48,7 +52,7 @@ export function collisions({ boxes, width, height }: TextPage): string[] {
       const other = ordered[next]
       if (!other || other.top >= one.bottom) break
       const slack = hair * Math.min(one.size, other.size)
-      const across = Math.min(one.right, other.right) - Math.max(one.left, other.left)
+      const across = Math.min(inkEnd(one), inkEnd(other)) - Math.max(one.left, other.left)
       const down = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
       if (across > slack && down > slack) found.push(`${one.text} | ${other.text}`)
     }

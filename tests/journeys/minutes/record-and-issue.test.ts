@@ -162,7 +162,7 @@ test("a recorder sends the day's bulletin by link, and the head confirms it", as
   expect(await readPaper(page, "PDF", "bulletin")).toContain(`记录：苏波审核：${head?.name}`)
 })
 
-test("the editor takes an input method in the oldest browser", async () => {
+test("the editor takes the characters that an input method commits in the oldest browser", async () => {
   const meetingId =
     (await rows<{ id: string }>(`select id from "Meeting" where title like '%第二次全体会议%'`))[0]?.id ?? ""
   const modern = await signedIn("zuzhi", `/meetings/${meetingId}/minutes`)
@@ -178,7 +178,8 @@ test("the editor takes an input method in the oldest browser", async () => {
     await page.goto(modern.url())
     await page.waitForFunction(() => document.querySelector("[contenteditable=true]") !== null)
     await page.evaluate(() => document.querySelector<HTMLElement>("[contenteditable=true]")?.focus())
-    await compose(page, { huiyi: "会议同意。", xiulu: "修路。" })
+    // This browser cannot be told to show the letters before they are committed.
+    for (const characters of ["会议同意。", "修路。"]) await page.keyboard.insertText(characters)
     await page.keyboard.press("Control+Enter")
     await expect.poll(() => stored(meetingId), PATIENT).toEqual(["会议同意。", "修路。"])
     expect(errors).toEqual([])

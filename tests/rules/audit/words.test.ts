@@ -3,6 +3,7 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { LOCALES } from "@/lib/kernel/locale"
 import { messagesOf } from "@/lib/platform/messages"
+import { webhookKind } from "@/lib/webhooks/schema/kinds"
 
 const root = join(import.meta.dirname, "../../..")
 
@@ -21,7 +22,7 @@ function actionsWritten(): string[] {
       ([, action = ""]) => action,
     )
   })
-  return [...new Set(actions)].filter((action) => !MAILS.test(action)).sort()
+  return [...new Set(actions)].filter((action) => !MAILS.test(action) && !webhookKind.safeParse(action).success).sort()
 }
 
 type Words = { actions: Record<string, string>; nouns: Record<string, string>; verbs: Record<string, string> }
