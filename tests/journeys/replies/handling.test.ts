@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core"
-import { expect, test } from "vitest"
+import { expect, inject, test } from "vitest"
 import { linkTokenHash } from "@/lib/accounts/rules/link-token"
 import { dayOf } from "@/lib/kernel/zoned"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -9,7 +9,7 @@ import { signedIn } from "../steps/sign-in"
 
 useBrowser()
 
-const TODAY = dayOf(new Date(), "Asia/Shanghai")
+const TODAY = dayOf(new Date(inject("sampleSettings").HUIWU_CLOCK), "Asia/Shanghai")
 const NEXT_YEAR = Number(TODAY.slice(0, 4)) + 1
 
 const follow = (page: Page, name: string | RegExp) => page.locator("body").getByRole("link", { name }).first().click()

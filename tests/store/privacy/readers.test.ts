@@ -50,7 +50,8 @@ freshDatabase()
 
 /** Places that nobody opens here, with the reason why no secret of an event can stand in them. */
 const NOT_OPENED: Readonly<Record<string, string>> = {
-  "/p/[link]/follow-up": "only the links of the office's container open it; /s/[token]/follow-up is the same page",
+  "GET /api/v1/[...path]": "it needs a token; each operation is tried in tests/store/api",
+  "GET /p/[link]/follow-up": "only the links of the office's container open it; /s/[token]/follow-up is the same page",
   "app/page.tsx": "it only leads elsewhere",
   "app/(office)/rooms/blocks/page.tsx": "it only leads elsewhere",
   "app/(office)/events/[eventId]/cars/page.tsx": "it only leads elsewhere",
@@ -100,7 +101,8 @@ beforeAll(async () => {
   await db().user.updateMany({ data: { mustChangePassword: false } })
 })
 
-type Asked = { readonly params?: Readonly<Record<string, string>>; readonly search?: string }
+/** `ofDeputy`: the page names the deputies whom its reader can ask to sign, so only a reader with a link opens it. */
+type Asked = { readonly params?: Readonly<Record<string, string>>; readonly search?: string; readonly ofDeputy?: true }
 
 type Answer = { readonly text: string; readonly found: boolean }
 
@@ -137,8 +139,10 @@ function variantsOf(path: string): Asked[] {
     "/veterans/paper": papers(["round", "routes", "wishes"], `round=${event.params.roundId}&format=xlsx`),
     "/s/[token]/calendar.ics": [{ params: { token: event.standingToken } }],
     "app/(office)/help/[page]/page.tsx": [{ params: { page: "today" } }],
-    "/s/[token]/suggestions": [{ params: { token: event.standingToken } }],
-    "/s/[token]/suggestions/[itemId]": [{ params: { token: event.standingToken, itemId: SUGGESTIONS.itemId } }],
+    "/s/[token]/suggestions": [{ params: { token: event.standingToken }, ofDeputy: true }],
+    "/s/[token]/suggestions/[itemId]": [
+      { params: { token: event.standingToken, itemId: SUGGESTIONS.itemId }, ofDeputy: true },
+    ],
     "/p/[link]/suggestions/[itemId]": [{ params: { itemId: SUGGESTIONS.itemId } }],
     "app/(office)/suggestions/items/[itemId]/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
     "app/(office)/suggestions/items/[itemId]/edit/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
@@ -177,7 +181,8 @@ async function openPage(page: FoundPage, params: Record<string, string>): Promis
 async function openRoute({ name, path, run }: FoundRoute, given: Record<string, string>): Promise<Answer[]> {
   const usual = ROUTES[name]?.search?.slice(1).replace(WORLD.meetingId, event.params.meetingId) ?? ""
   const answers: Answer[] = []
-  for (const { params, search } of [{ search: usual }, ...variantsOf(path)] satisfies Asked[]) {
+  for (const { params, search, ofDeputy } of [{ search: usual }, ...variantsOf(path)] satisfies Asked[]) {
+    if (ofDeputy && jar.has(SESSION_COOKIE)) continue
     const all = { ...ROUTES[name]?.params, ...given, ...params }
     const answer = await run(new Request(`http://localhost/?${search}`), { params: Promise.resolve(all) })
     answers.push({ text: await textInFile(Buffer.from(await answer.arrayBuffer())), found: answer.ok })
