@@ -18,7 +18,7 @@ async function answer(phone: Page, title: string, fields: Record<string, string>
   const fold = phone.locator("details", { has: phone.locator("summary", { hasText: title }) })
   await fold.locator("summary").press("Enter")
   for (const [name, value] of Object.entries(fields)) await fold.locator(`[name=${name}]`).fill(value)
-  await Promise.all([phone.waitForEvent("load"), fold.getByRole("button").press("Enter")])
+  await Promise.all([phone.waitForEvent("load"), fold.locator("[type=submit]").press("Enter")])
 }
 
 test("an item is extended, sent back, closed and reopened, another is red, and the circular says so", async () => {
