@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises"
 import { recordHandOutOnce } from "@/lib/audit/store"
 import { JSON_LIMITS } from "@/lib/kernel/json/measure"
 import { parseJson } from "@/lib/kernel/json/read"
@@ -19,6 +20,8 @@ import type { Call, Operation } from "./operation"
 import { operationsAt } from "./operations"
 
 const allowanceOf = rateLimit(REQUESTS_A_MINUTE)
+/** A refusal over the limit waits this long, so that a client that asks again at once cannot keep the server busy (milliseconds). */
+const REFUSAL_PAUSE = 1000
 
 /** The writes of one account take turns, so that a repeated request waits for the first and finds what that has made. */
 const turns = new Map<string, ReturnType<typeof inTurn>>()
@@ -116,11 +119,13 @@ async function respond(request: Request): Promise<Response> {
     "RateLimit-Remaining": `${remaining}`,
     "RateLimit-Reset": `${seconds}`,
   }
-  if (!allowed)
+  if (!allowed) {
+    await pause(REFUSAL_PAUSE)
     return responseOf(problemOf(request, { code: "rate_limited", most: REQUESTS_A_MINUTE, seconds }), {
       ...rate,
       "Retry-After": `${seconds}`,
     })
+  }
   // A program's requests take turns with each other, and not with the pages of its account.
   await askedBy(`api ${caller.value.actor.id}`)
   const [id = "", partId = ""] = ids
