@@ -39,7 +39,11 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
 
 /** Closing punctuation leaves the right half of its square empty, and a justified line may set the next character into it. */
 const inkEnd = ({ text, right, size }: TextPage["boxes"][number]): number =>
-  /[。，、；：）]$/.test(text) ? right - size / 2 : right
+  /[。．，、；：）〕》]$/.test(text) ? right - size / 2 : right
+
+/** The same for the left half of an opening bracket. */
+const inkStart = ({ text, left, size }: TextPage["boxes"][number]): number =>
+  /^[（〔《]/.test(text) ? left + size / 2 : left
 
 /** Pairs of texts that lie over each other by more than a hair, or text that leaves the page. */
 export function collisions({ boxes, width, height }: TextPage): string[] {
@@ -52,7 +56,7 @@ export function collisions({ boxes, width, height }: TextPage): string[] {
       const other = ordered[next]
       if (!other || other.top >= one.bottom) break
       const slack = hair * Math.min(one.size, other.size)
-      const across = Math.min(inkEnd(one), inkEnd(other)) - Math.max(one.left, other.left)
+      const across = Math.min(inkEnd(one), inkEnd(other)) - Math.max(inkStart(one), inkStart(other))
       const down = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
       if (across > slack && down > slack) found.push(`${one.text} | ${other.text}`)
     }

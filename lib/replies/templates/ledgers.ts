@@ -8,7 +8,7 @@ import { listedNumber, promiseDueText, promiseStateText, type ReplyWords, rating
 import type { Handling } from "../schema/handling"
 
 const LEDGER_WIDTHS = [
-  ["number", 4],
+  ["number", 6],
   ["title", 20],
   ["firstSigner", 5],
   ["units", 9],
