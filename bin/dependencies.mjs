@@ -17,6 +17,7 @@ const ALLOWED = new Set([
     "MIT",
     "MIT-0",
     "MIT/X11",
+    "Python-2.0",
     "Unlicense",
     "Zlib",
   ],
