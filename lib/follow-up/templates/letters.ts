@@ -16,7 +16,7 @@ type Parts = Pick<LetterPaper, "number" | "signedBy" | "addressees" | "body"> &
 const fullDate = (day: string): string => officialDate(new Date(day), "UTC")
 /** A day in the text of a paper. One of another year is written out with its year. */
 const paperDay = (day: string, words: Wording): string =>
-  words.locale === "zh-CN" && day.slice(0, 4) !== words.today.slice(0, 4) ? fullDate(day) : dayText(day, words)
+  day.slice(0, 4) !== words.today.slice(0, 4) ? fullDate(day) : dayText(day, words)
 /** The title of a decision is a whole sentence, which loses its full stop within another. */
 const titleWithin = ({ title }: Item): string => title.replace(/。$/, "")
 const paragraphs = (text: string): Body =>
