@@ -2,9 +2,9 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
-import { useToCall } from "@/components/notices/telling"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { useList } from "@/components/ui/use-list"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { hindranceOf } from "@/lib/lodging/rules/fit"
 import { lodgingWords, roomNamer } from "@/lib/lodging/rules/words"
@@ -39,7 +39,11 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
   const t = useTranslations("lodging")
   const words = lodgingWords(t, useLocale())
   const refusalWords = useRefusalWords()
-  const sayToCall = useToCall()
+  const shell = useTranslations("shell")
+  const list = useList()
+  // In the line of status, because a message that floats would cover the rooms.
+  const withCalls = (text: string, { toCall }: { toCall: readonly string[] }): string =>
+    toCall.length > 0 ? `${text} ${shell("toCall", { names: list(toCall) })}` : text
   const [stack, setStack] = useWaysBack()
   const [status, setStatus] = useState({ text: "", refused: false })
   const inRoom = useMemo(() => groupedBy(guests, ({ current }) => current?.roomId), [guests])
@@ -79,10 +83,13 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
       })),
     })
     if (!outcome) return false
-    setStatus(outcome.ok ? { text, refused: false } : { text: refusalWords(outcome.refusal), refused: true })
+    setStatus(
+      outcome.ok
+        ? { text: withCalls(text, outcome.value), refused: false }
+        : { text: refusalWords(outcome.refusal), refused: true },
+    )
     if (!outcome.ok) return false
     if (outcome.value.back.length > 0) setStack((earlier) => [...earlier, outcome.value.back])
-    sayToCall(outcome.value)
     return true
   }
 
@@ -126,8 +133,10 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
       const outcome = back && !busy && (await restoring.run({ eventId, back }))
       if (!outcome) return
       setStack((earlier) => earlier.slice(0, -1))
-      if (outcome.ok) sayToCall(outcome.value)
-      setStatus({ text: outcome.ok ? t("plan.undone") : refusalWords(outcome.refusal), refused: !outcome.ok })
+      setStatus({
+        text: outcome.ok ? withCalls(t("plan.undone"), outcome.value) : refusalWords(outcome.refusal),
+        refused: !outcome.ok,
+      })
     },
   }
 }
