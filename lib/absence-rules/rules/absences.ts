@@ -1,7 +1,8 @@
+import { daysBetween } from "@/lib/kernel/when/days"
 import { askedLate, isListedReason } from "@/lib/presence/rules/leave-rules"
 import type { AttendanceRecord, Occasion } from "../schema/record"
 import type { AbsenceRuleSet } from "../schema/rule-set"
-import { daysBetween, differ, type HeldMeeting, hasCome, SESSION_DAYS } from "./meetings-held"
+import { differ, type HeldMeeting, hasCome, SESSION_DAYS } from "./meetings-held"
 
 /** One person at one meeting: all their records of it. `place`: where the meeting stands among all that were held. */
 export type Attendance = {

@@ -1,4 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
+import { daysBetween } from "@/lib/kernel/when/days"
 import type { AttendanceRecord, Occasion } from "../schema/record"
 import { type Numbering, numberingOf, plainMeetingName } from "./meeting-names"
 
@@ -20,8 +21,6 @@ const ADJOURNED_DAYS = 90
 /** An inspection goes on after a weekend. */
 const ACTIVITY_DAYS = 3
 const LOOKED_BACK = 50
-
-export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 86_400_000
 
 /** True when both are known and are not the same. */
 export const differ = <T>(a: T | undefined, b: T | undefined): boolean => a !== undefined && b !== undefined && a !== b

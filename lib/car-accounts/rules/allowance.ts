@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { type Entry, type NamedPayer, payerKey } from "../schema/money"
 import { costOf, sumOf } from "./entries"
 
@@ -7,7 +7,6 @@ import { costOf, sumOf } from "./entries"
 const LEAST_DAYS = 14
 
 export const isCost = ({ kind }: Pick<Entry, "kind">): boolean => kind === "TRIP" || kind === "OTHER"
-const daysBetween = (from: string, to: string): number => Math.round((Date.parse(to) - Date.parse(from)) / 86_400_000)
 
 /** The days of a year, and how many of them have begun on `today`. */
 function daysOfYear(year: number, today: string): { days: number; passed: number } {

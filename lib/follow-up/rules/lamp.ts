@@ -1,8 +1,7 @@
-import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { workingDay } from "@/lib/office/rules/working-day"
 import type { OwnDays } from "@/lib/office/schema"
 import { type Item, isAtWork, type Standing } from "../schema/item"
-import { daysBetween } from "./standing"
 
 /** 红牌, 黄牌, 蓝牌, the gravest first. */
 export const COLOURS = ["red", "yellow", "blue"] as const

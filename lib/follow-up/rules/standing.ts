@@ -1,3 +1,4 @@
+import { daysBetween } from "@/lib/kernel/when/days"
 import type { Ending, Standing, Step } from "../schema/item"
 
 /** An item is on time only by its first date. */
@@ -72,8 +73,6 @@ export function standingOf(steps: readonly Step[]): Standing {
   }
   return steps.reduce((before, step): Standing => Object.assign(before, changeBy(before, step)), opened)
 }
-
-export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 86_400_000
 
 /** By how many days an item is late against its first date: when it was reported done, or else on `day`. */
 export const daysLate = ({ state, firstDue, doneOn }: Standing, day: string): number =>

@@ -25,6 +25,9 @@ const time = (day: string): number => Date.parse(`${day}T00:00:00Z`)
 export const dayAfter = (day: string, days: number): string =>
   new Date(time(day) + days * DAY_MS).toISOString().slice(0, 10)
 
+/** The days from one ISO day to another; negative when `to` is the earlier. */
+export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / DAY_MS
+
 /** 0 = Sunday, of an ISO day. */
 export const weekdayOf = (day: string): number => new Date(time(day)).getUTCDay()
 

@@ -1,10 +1,8 @@
-import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import type { Round } from "../schema/round"
 
 /** "08:30" → 510. */
 export const minutesOf = (time: string): number => Number(time.slice(0, -3)) * 60 + Number(time.slice(-2))
-
-export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 86_400_000
 
 /** The present, as an ISO day and the minutes since its midnight. */
 export type Present = { readonly today: string; readonly minute: number }

@@ -1,7 +1,6 @@
-import { dayAfter, realDay } from "@/lib/kernel/when/days"
+import { dayAfter, daysBetween, realDay } from "@/lib/kernel/when/days"
 import { lunarDay } from "@/lib/kernel/when/festivals"
 import type { Repeat, Round } from "../schema/round"
-import { daysBetween } from "./days"
 
 type Recurring = Pick<Round, "repeat" | "title" | "fromDay" | "untilDay">
 
