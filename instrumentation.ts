@@ -20,6 +20,6 @@ export async function register(): Promise<void> {
     const { collectWhenIdle } = await import("./lib/platform/idle-memory")
     collectWhenIdle()
     const { startJobs } = await import("./lib/jobs/store")
-    await startJobs()
+    startJobs()
   }
 }

@@ -67,6 +67,12 @@ const config = {
     proxyClientMaxBodySize: "12mb",
     // The built server does not read source maps, and they are most of what a build writes.
     turbopackSourceMaps: process.env.NODE_ENV === "development",
+    // Only what browsers fetch is worth the time that minifying takes.
+    turbopackMinify: { server: false },
+    // An office builds each version once, and writing the cache would slow that build.
+    turbopackFileSystemCacheForBuild: false,
+    // A page is loaded when it is first asked for: the start is quicker, and a page that nobody opens takes no memory.
+    preloadEntriesOnStart: false,
   },
 }
 

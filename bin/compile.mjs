@@ -1,7 +1,7 @@
 // Compiles the command and what runs beside the web server into .compiled/, which load.mjs prefers to the sources.
 
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
-import { basename, join } from "node:path"
+import { join } from "node:path"
 import { build } from "esbuild"
 import { COMPILED, MANIFEST, root, stampOf } from "./load.mjs"
 
@@ -41,15 +41,6 @@ const leaveOut = {
     ),
 }
 
-/** What a noun loads later needs the database. In one file it would be loaded at the start, by a command that never asks for it. */
-const withoutLater = {
-  name: "without-later",
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /^[.@]/ }, ({ path, kind, importer }) =>
-      kind === "dynamic-import" && basename(importer) === "noun.ts" ? { path, external: true } : undefined,
-    ),
-}
-
 /** Returns the files that were read. */
 async function bundle(modules, options) {
   const { metafile } = await build({
@@ -67,7 +58,7 @@ async function bundle(modules, options) {
 }
 
 /** Compiles `huiwu check`. Returns the files that were read. */
-export const compileCheck = (options = {}) => bundle([IN_ONE_FILE], { plugins: [withoutLater, packages], ...options })
+export const compileCheck = (options = {}) => bundle([IN_ONE_FILE], { plugins: [packages], ...options })
 
 export async function compile() {
   const modules = [...new Set([...ENTRIES, ...modulesRunAside()])]

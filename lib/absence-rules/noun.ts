@@ -4,6 +4,4 @@ import { absenceRuleTables } from "./tables"
 export const absenceRules = {
   name: "absence-rules",
   tables: absenceRuleTables,
-  waiting: () => import("./queries/waiting"),
-  personalCopy: () => import("./queries/personal-copy"),
 } satisfies Noun

@@ -4,5 +4,4 @@ import { accountTables } from "./tables"
 export const accounts = {
   name: "accounts",
   tables: accountTables,
-  personalCopy: () => import("./queries/personal-copy"),
 } satisfies Noun

@@ -5,10 +5,7 @@ import { attendanceTables } from "./tables"
 
 export const attendance = {
   name: "attendance",
-  coverage: () => import("./queries/coverage"),
-  meetingLines: () => import("./queries/meeting-lines"),
   tables: attendanceTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [attendanceChecks],
   facts: attendanceFacts,
   checkOrder: 100,
@@ -16,7 +13,4 @@ export const attendance = {
     attendance: { path: ({ meetingId }) => `attendance/${meetingId}` },
     badges: { path: () => "attendance/devices" },
   },
-  meetingState: () => import("./store/meeting-state"),
-  onChange: () => import("./store/on-change"),
-  archive: () => import("./store/archive"),
 } satisfies Noun

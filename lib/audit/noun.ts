@@ -4,5 +4,4 @@ import { auditTables } from "./tables"
 export const audit = {
   name: "audit",
   tables: auditTables,
-  jobs: () => import("./store/jobs"),
 } satisfies Noun

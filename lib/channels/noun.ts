@@ -4,5 +4,4 @@ import { channelTables } from "./tables"
 export const channels = {
   name: "channels",
   tables: channelTables,
-  personalCopy: () => import("./queries/personal-copy"),
 } satisfies Noun

@@ -7,8 +7,7 @@ export const conflicts = {
   name: "conflicts",
   tables: conflictTables,
   checks: [conflictChecks, mealChecks],
-  facts: { ...conflictFacts, installation: () => import("./queries/plan") },
+  facts: conflictFacts,
   checkOrder: 10,
   mendPages: { schedule: { path: () => "schedule#conflicts" } },
-  undo: { area: "meetings", load: () => import("./store/undo") },
 } satisfies Noun

@@ -6,9 +6,7 @@ import { costTables } from "./tables"
 export const costs = {
   name: "costs",
   tables: costTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [costChecks],
-  facts: { ...costFacts, installation: () => import("./queries/quotas") },
+  facts: costFacts,
   mendPages: { costs: { area: "logistics" } },
-  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -9,7 +9,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { textIn } from "@/lib/kernel/worded"
 import { meetingsOnDay } from "@/lib/meetings/rules/on-day"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
-import { NOUNS } from "@/lib/nouns/list"
+import { COVERAGE } from "@/lib/nouns/answers/coverage"
 import type { CoverageColumn, Covered } from "@/lib/nouns/schema/coverage"
 import { snapshotForPage } from "@/lib/readiness/queries/stream"
 import type { EventSnapshot } from "@/lib/readiness/rules/registry"
@@ -31,8 +31,9 @@ export async function readColumns(
   day: Interval | null,
   when: When,
 ): Promise<ReadColumn[]> {
-  const declared = await Promise.all(NOUNS.map(async (noun) => (await noun.coverage?.())?.coverage ?? []))
-  const columns = declared.flat().sort((a, b) => a.order - b.order)
+  const columns = Object.values(COVERAGE)
+    .flat()
+    .sort((a, b) => a.order - b.order)
   return Promise.all(
     columns.map(async (column) => ({ column, covered: await column.read({ event, day, ...when }, snapshot) })),
   )

@@ -4,6 +4,4 @@ import { deputyRecordTables } from "./tables"
 export const deputyRecord = {
   name: "deputy-record",
   tables: deputyRecordTables,
-  waiting: () => import("./queries/waiting"),
-  personLines: () => import("./queries/person-lines"),
 } satisfies Noun

@@ -6,15 +6,12 @@ import { documentTables } from "./tables"
 
 export const documents = {
   name: "documents",
-  coverage: () => import("./queries/coverage"),
-  meetingLines: () => import("./queries/meeting-lines"),
   tables: documentTables,
   checks: [printChecks, paperChecks],
-  facts: { ...documentFacts, installation: () => import("./queries/compared-plans") },
+  facts: documentFacts,
   checkOrder: 90,
   mendPages: {
     print: { path: ({ meetingId }) => `print?meeting=${meetingId}`, area: "cards" },
     papers: { path: ({ meetingId }) => withChoice("print", "meeting", meetingId) },
   },
-  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -4,5 +4,4 @@ import { eventTables } from "./tables"
 export const events = {
   name: "events",
   tables: eventTables,
-  search: () => import("./queries/search"),
 } satisfies Noun

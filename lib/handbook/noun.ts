@@ -4,5 +4,4 @@ import { handbookTables } from "./tables"
 export const handbook = {
   name: "handbook",
   tables: handbookTables,
-  onChange: () => import("./queries/on-change"),
 } satisfies Noun

@@ -6,12 +6,8 @@ import { incidentTables } from "./tables"
 export const incidents = {
   name: "incidents",
   tables: incidentTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [incidentChecks],
-  facts: { ...incidentFacts, installation: () => import("./queries/office-plans") },
+  facts: incidentFacts,
   checkOrder: 130,
   mendPages: { incidents: { area: "security" } },
-  meetingState: () => import("./store/meeting-state"),
-  onChange: () => import("./store/on-change"),
-  archive: () => import("./store/archive"),
 } satisfies Noun

@@ -4,7 +4,4 @@ import { itineraryTables } from "./tables"
 export const itineraries = {
   name: "itineraries",
   tables: itineraryTables,
-  personalCopy: () => import("./queries/personal-copy"),
-  personLines: () => import("./queries/person-lines"),
-  onChange: () => import("./store/on-change"),
 } satisfies Noun

@@ -3,6 +3,5 @@ import { lateChangeTables } from "./tables"
 
 export const lateChange = {
   name: "late-change",
-  waiting: () => import("./queries/waiting"),
   tables: lateChangeTables,
 } satisfies Noun

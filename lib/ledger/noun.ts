@@ -4,5 +4,4 @@ import { ledgerTables } from "./tables"
 export const ledger = {
   name: "ledger",
   tables: ledgerTables,
-  personalCopy: () => import("./queries/personal-copy"),
 } satisfies Noun

@@ -6,9 +6,7 @@ import { meetingTables } from "./tables"
 
 export const meetings = {
   name: "meetings",
-  meetingLines: () => import("./queries/meeting-lines"),
   tables: meetingTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [meetingChecks],
   facts: meetingFacts,
   checkOrder: 20,
@@ -16,6 +14,4 @@ export const meetings = {
     meetings: { path: ({ meetingId }) => withChoice("schedule", "meeting", meetingId) },
     settings: { path: ({ code }) => (code === "without_contact" ? "settings?topic=customs" : "settings") },
   },
-  search: () => import("./queries/search"),
-  onChange: () => import("./store/on-change"),
 } satisfies Noun

@@ -8,7 +8,6 @@ import { peopleTables } from "./tables"
 export const people = {
   name: "people",
   tables: peopleTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [peopleChecks],
   facts: peopleFacts,
   checkOrder: 30,
@@ -16,6 +15,4 @@ export const people = {
     people: { path: () => RANKS_PATH, area: "seats" },
     list: { path: ({ subject }) => withChoice("people", "search", subject) },
   },
-  search: () => import("./queries/search"),
-  undo: { area: "people", load: () => import("./store/turn") },
 } satisfies Noun

@@ -2,30 +2,17 @@ import { linkTokenHash } from "@/lib/accounts/rules/link-token"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { OWN_STATE } from "@/lib/itineraries/queries/own-state"
 import { latestPublished } from "@/lib/itineraries/queries/versions"
-import { NOUNS } from "@/lib/nouns/list"
-import type { PersonLines, PersonNow } from "@/lib/nouns/schema/person-lines"
+import { PERSON_LINES } from "@/lib/nouns/answers/person-lines"
+import type { PersonNow } from "@/lib/nouns/schema/person-lines"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import type { NounLine } from "./rules"
 
-type Source = PersonLines & { readonly noun: string }
-
-let loaded: Promise<Source[]> | undefined
-
-function sources(): Promise<Source[]> {
-  loaded ??= Promise.all(
-    NOUNS.flatMap(
-      ({ name: noun, personLines }) => personLines?.().then(({ rows, lines }) => ({ noun, rows, lines })) ?? [],
-    ),
-  )
-  return loaded
-}
-
-/** SQL: a JSON list with the rows of each source. */
-const rowsOf = (all: readonly Source[], now: Date): Prisma.Sql =>
+/** SQL: a JSON list with the rows of each noun. */
+const rowsOf = (now: Date): Prisma.Sql =>
   Prisma.sql`to_json(ARRAY[${Prisma.join(
-    all.map(({ rows }) =>
+    Object.values(PERSON_LINES).map(({ rows }) =>
       rows ? Prisma.sql`(SELECT coalesce(json_agg(own), '[]') FROM (${rows(now)}) own)` : Prisma.sql`'[]'::json`,
     ),
   )}])`
@@ -33,7 +20,7 @@ const rowsOf = (all: readonly Source[], now: Date): Prisma.Sql =>
 const stateOfLink = readTogether<string, { state: string }>(
   async (tx, hashes) => tx.$queryRaw`
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth), LATERAL (
-    SELECT md5(${OWN_STATE} || ${rowsOf(await sources(), clock.now())}::text) AS state
+    SELECT md5(${OWN_STATE} || ${rowsOf(clock.now())}::text) AS state
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ask.hash AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
 )
@@ -45,11 +32,10 @@ export const ownPageState = async (token: string): Promise<string | undefined> =
 /** The lines of all nouns for one person. Callers check permissions. */
 export async function linesOfPerson(known: Omit<PersonNow, "plan">): Promise<NounLine[]> {
   const person = { ...known, plan: (await latestPublished(db(), known.eventId))?.snapshot ?? null }
-  const all = await sources()
   const [found] = await db().$queryRaw<{ rows: unknown[] }[]>`
-    ${PREPARED} SELECT ${rowsOf(all, new Date(person.now * 60_000))} AS rows
+    ${PREPARED} SELECT ${rowsOf(new Date(person.now * 60_000))} AS rows
     FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${person.participationId}`
-  const lines = all.map(async ({ noun, lines: linesOf }, at) =>
+  const lines = Object.entries(PERSON_LINES).map(async ([noun, { lines: linesOf }], at) =>
     (await linesOf(found?.rows[at] ?? [], person)).map((line) => ({ ...line, noun })),
   )
   return (await Promise.all(lines)).flat()

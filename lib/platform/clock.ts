@@ -2,9 +2,9 @@
  * The only clock. Rules do not read it; they receive `now`. HUIWU_CLOCK (an ISO instant) starts the clock at another
  * moment, for tests and rehearsals; it runs on normally from there.
  */
-const startedAt = Date.now()
 const wanted = process.env.HUIWU_CLOCK ? Date.parse(process.env.HUIWU_CLOCK) : Number.NaN
-const shift = Number.isNaN(wanted) ? 0 : wanted - startedAt
+/** Counted from the start of the process, because pages and routes each load this module when they are first asked for. */
+const shift = Number.isNaN(wanted) ? 0 : wanted - Math.floor(performance.timeOrigin)
 
 /** Smaller differences are those of measuring (milliseconds). */
 const SAME = 2000

@@ -9,7 +9,7 @@ import { mayChangeState } from "@/lib/meeting-state/policy"
 import { stateOfMeeting } from "@/lib/meeting-state/queries"
 import { closedAt, usualEnd } from "@/lib/meeting-state/rules"
 import type { TimedMeeting } from "@/lib/meeting-state/schema"
-import { NOUNS } from "@/lib/nouns/list"
+import { MEETING_STATES } from "@/lib/nouns/answers/meeting-state"
 import type { OpenMatter } from "@/lib/nouns/schema/meeting-state"
 import { db, type Tx } from "@/lib/platform/db"
 import type { StateView } from "./schema"
@@ -56,8 +56,8 @@ export async function stillOpenAt(actor: Actor, ask: MeetingInEvent, now: Date):
   const meeting = await timedMeeting(ask, db())
   if (!meeting) return refuse({ code: "meeting_not_held" })
   const matters = await Promise.all(
-    NOUNS.map(async ({ name, meetingState }) => {
-      const own = (await (await meetingState?.())?.stillOpen({ event, meeting, now })) ?? []
+    Object.entries(MEETING_STATES).map(async ([name, { stillOpen }]) => {
+      const own = await stillOpen({ event, meeting, now })
       return own.map((matter) => ({ ...matter, noun: name }))
     }),
   )

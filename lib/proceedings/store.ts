@@ -8,7 +8,7 @@ import { stateOfMeeting } from "@/lib/meeting-state/queries"
 import { mayFollow, typedEnd, usualEnd } from "@/lib/meeting-state/rules"
 import type { MeetingState } from "@/lib/meeting-state/schema"
 import { writeState } from "@/lib/meeting-state/store"
-import { NOUNS } from "@/lib/nouns/list"
+import { MEETING_STATES } from "@/lib/nouns/answers/meeting-state"
 import type { MeetingNow, StateChange } from "@/lib/nouns/schema/meeting-state"
 import type { RunPress } from "@/lib/run-sheet/schema"
 import { takePresses } from "@/lib/run-sheet/store/press"
@@ -24,8 +24,8 @@ async function applyState(change: StateChange): Promise<Outcome<null>> {
     const kind = after.phase === "closed" ? "meeting.closed" : "meeting.reopened"
     await recordWebhooks(tx, [{ kind, data: { eventId: event.id, meetingId: meeting.id } }], now)
   }
-  for (const noun of NOUNS) {
-    const followed = await (await noun.meetingState?.())?.onStateChange?.(change)
+  for (const { onStateChange } of Object.values(MEETING_STATES)) {
+    const followed = await onStateChange?.(change)
     if (followed && !followed.ok) return followed
   }
   return accept(null)

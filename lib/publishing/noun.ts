@@ -2,5 +2,4 @@ import type { Noun } from "@/lib/nouns/schema"
 
 export const publishing = {
   name: "publishing",
-  waiting: () => import("./queries/waiting"),
 } satisfies Noun

@@ -2,5 +2,4 @@ import type { Noun } from "@/lib/nouns/schema"
 
 export const smallMeetings = {
   name: "small-meetings",
-  waiting: () => import("./store/waiting"),
 } satisfies Noun

@@ -4,5 +4,4 @@ import { tokenTables } from "./tables"
 export const tokens = {
   name: "tokens",
   tables: tokenTables,
-  jobs: () => import("./store/jobs"),
 } satisfies Noun

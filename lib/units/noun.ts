@@ -6,11 +6,8 @@ import { unitTables } from "./tables"
 export const units = {
   name: "units",
   tables: unitTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [unitChecks],
   facts: unitFacts,
   checkOrder: 140,
   mendPages: { units: { path: () => "notices/units" }, calls: { path: () => "notices/calls" } },
-  jobs: () => import("./store/jobs"),
-  onChange: () => import("./store/on-change"),
 } satisfies Noun

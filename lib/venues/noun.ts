@@ -5,6 +5,5 @@ import { venueTables } from "./tables"
 export const venues = {
   name: "venues",
   tables: venueTables,
-  search: () => import("./queries/search"),
   facts: venueFacts,
 } satisfies Noun

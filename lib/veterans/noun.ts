@@ -6,11 +6,6 @@ import { veteranTables } from "./tables"
 export const veterans = {
   name: "veterans",
   tables: veteranTables,
-  personalCopy: () => import("./queries/personal-copy"),
   checks: [deathChecks],
-  facts: { ...deathFacts, installation: () => import("./queries/dead-on-list") },
-  waiting: () => import("./queries/waiting"),
-  search: () => import("./queries/search"),
-  personLines: () => import("./queries/person-lines"),
-  jobs: () => import("./store/jobs"),
+  facts: deathFacts,
 } satisfies Noun

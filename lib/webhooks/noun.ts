@@ -4,5 +4,4 @@ import { webhookTables } from "./tables"
 export const webhooks = {
   name: "webhooks",
   tables: webhookTables,
-  jobs: () => import("./store/jobs"),
 } satisfies Noun

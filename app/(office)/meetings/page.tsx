@@ -21,7 +21,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { mayHoldMeetings } from "@/lib/small-meetings/policy"
-import { type MeetingLine, meetingLines, seriesOf } from "@/lib/small-meetings/queries/list"
+import { type MeetingLine, meetingListPage, seriesOf } from "@/lib/small-meetings/queries/list"
 import { possibleCheckers } from "@/lib/small-meetings/queries/meeting"
 import { setMeetingCheckerAction } from "./actions"
 import { SeriesPanel } from "./series-panel"
@@ -97,8 +97,8 @@ export default async function MeetingsPage({ searchParams }: { searchParams: Pro
   const { body: bodyId, past: turnsPast, page } = shown.parse(await searchParams)
   const now = clock.now()
   const [upcoming, past, series, t] = await Promise.all([
-    meetingLines(actor, { when: "upcoming", page: turnsPast ? 1 : page, bodyId, now }),
-    meetingLines(actor, { when: "past", page: turnsPast ? page : 1, bodyId, now }),
+    meetingListPage(actor, { when: "upcoming", page: turnsPast ? 1 : page, bodyId, now }),
+    meetingListPage(actor, { when: "past", page: turnsPast ? page : 1, bodyId, now }),
     seriesOf(actor),
     getTranslations("smallMeetings"),
   ])

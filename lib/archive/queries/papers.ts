@@ -1,20 +1,16 @@
 import { dayOf } from "@/lib/kernel/zoned"
-import { NOUNS } from "@/lib/nouns/list"
-import type { Noun } from "@/lib/nouns/schema"
+import { ARCHIVE_PARTS } from "@/lib/nouns/answers/archive"
 import { type ArchiveAsk, type ArchivePart, PAPER_KINDS } from "@/lib/nouns/schema/archive"
 import { wordsFor } from "@/lib/platform/messages"
 import { findingStream } from "@/lib/readiness/queries/stream"
-
-/** The handbook asks the list of nouns itself, so its declaration cannot lead to its print without a circle of imports. */
-const SOURCES: readonly Noun[] = [...NOUNS, { name: "handbook", archive: () => import("@/lib/handbook/store/archive") }]
 
 /** What all nouns have for an event's archive, in the order of the catalogue. Each key begins with its noun. */
 export async function papersOfEvent(ask: ArchiveAsk): Promise<ArchivePart> {
   const { event, now, locale } = ask
   const { snapshot } = await findingStream(event)
   const parts = await Promise.all(
-    SOURCES.map(async ({ name, archive }): Promise<ArchivePart> => {
-      const { papers = [], missing = [] } = (await (await archive?.())?.archivePart(ask, snapshot)) ?? {}
+    Object.entries(ARCHIVE_PARTS).map(async ([name, archivePart]): Promise<ArchivePart> => {
+      const { papers, missing } = await archivePart(ask, snapshot)
       return { papers: papers.map((paper) => ({ ...paper, key: `${name} ${paper.key}` })), missing }
     }),
   )

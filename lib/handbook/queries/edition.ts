@@ -3,7 +3,7 @@ import type { Paper } from "@/lib/documents/rules/paper"
 import type { PrintMoment } from "@/lib/documents/store/report"
 import { mayEditArea, mayTakeFiles } from "@/lib/events/policy"
 import type { UserActor } from "@/lib/kernel/actor"
-import { NOUNS } from "@/lib/nouns/list"
+import { HANDBOOK_PARTS } from "@/lib/nouns/answers/handbook"
 import type { HandbookPart } from "@/lib/nouns/schema/handbook"
 import type { Category } from "@/lib/people/schema"
 import { db } from "@/lib/platform/db"
@@ -39,7 +39,7 @@ export async function editionFor(actor: UserActor, eventId: string, readers: Cat
   ])
   const { notes, off } = chosen ?? { notes: t("usualNotes"), off: [] }
   const ofNouns = await Promise.all(
-    NOUNS.map(async (noun) => (await noun.handbook?.())?.handbookParts({ event, locale, readers }, snapshot) ?? []),
+    Object.values(HANDBOOK_PARTS).map((partsOf) => partsOf({ event, locale, readers }, snapshot)),
   )
   const parts = withRows([...planParts(paper, t, readers, notes), ...ofNouns.flat()])
   const isOn = ({ key }: HandbookPart): boolean => !off.some((other) => other === key)

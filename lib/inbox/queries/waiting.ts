@@ -1,7 +1,7 @@
 import { currentEvents } from "@/lib/events/queries/current"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
-import { NOUNS } from "@/lib/nouns/list"
+import { WAITING } from "@/lib/nouns/answers/waiting"
 import type { WaitingAsk, WaitingItem } from "@/lib/nouns/schema/waiting"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { db } from "@/lib/platform/db"
@@ -31,10 +31,7 @@ async function load(actor: UserActor, now: Date, locale: Locale): Promise<Listed
   const personId = user?.personId ?? null
   const ask: WaitingAsk = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
   // Retention erases from all nouns, so it is not in their list.
-  const lists = await Promise.all([
-    ...NOUNS.map(async (noun) => (await noun.waiting?.())?.waiting(ask) ?? []),
-    erasure(ask),
-  ])
+  const lists = await Promise.all([...Object.values(WAITING), erasure].map((waiting) => waiting(ask)))
   return lists
     .flat()
     .map((item) => ({ ...item, event: (item.eventId && ask.events.get(item.eventId)?.shortTitle) || "" }))

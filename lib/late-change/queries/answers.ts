@@ -1,4 +1,4 @@
-import { NOUNS } from "@/lib/nouns/list"
+import { ON_CHANGE } from "@/lib/nouns/answers/on-change"
 import type { Answer, Change, Responder } from "@/lib/nouns/schema/change"
 import type { Tx } from "@/lib/platform/db"
 import type { ChangeAsk } from "../schema"
@@ -7,16 +7,11 @@ import type { AnswerPart } from "../schema/lines"
 export type GivenAnswer = AnswerPart & Answer
 
 /** Every responder of every noun, in the order of the list, by "<noun>.<responder>". */
-export async function responders(): Promise<Map<string, Responder & { readonly noun: string }>> {
-  const own = await Promise.all(
-    NOUNS.map(async ({ name, onChange }) => [name, (await onChange?.())?.onChange ?? {}] as const),
-  )
-  return new Map(
-    own.flatMap(([noun, all]) =>
-      Object.entries(all).map(([name, responder]) => [`${noun}.${name}`, { ...responder, noun }] as const),
-    ),
-  )
-}
+export const RESPONDERS: ReadonlyMap<string, Responder & { readonly noun: string }> = new Map(
+  Object.entries(ON_CHANGE).flatMap(([noun, all]) =>
+    Object.entries(all).map(([name, responder]) => [`${noun}.${name}`, { ...responder, noun }] as const),
+  ),
+)
 
 /** The answers of those who have something to say of a change: either those that come before the seats, or the others. */
 export async function askNouns(
@@ -25,7 +20,7 @@ export async function askNouns(
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []
-  for (const [by, responder] of await responders()) {
+  for (const [by, responder] of RESPONDERS) {
     if ((responder.beforeSeats ?? false) !== beforeSeats) continue
     const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })

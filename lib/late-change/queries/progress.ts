@@ -9,7 +9,7 @@ import { several } from "../rules/several"
 import { absenceOf } from "../rules/touched"
 import type { ProgressLine } from "../schema/progress"
 import type { Answered, ChangeRecord } from "../schema/record"
-import { responders } from "./answers"
+import { RESPONDERS } from "./answers"
 import { checkersOf } from "./checkers"
 import type { ChangeHead } from "./desk"
 import { stateOf } from "./work-out"
@@ -86,10 +86,9 @@ async function papersLine({ id, version }: ChangeHead): Promise<ProgressLine> {
 
 /** What the answers have left for somebody to do. */
 async function followUps(answers: Answered["answers"]): Promise<ProgressLine[]> {
-  const all = await responders()
   const lines: ProgressLine[] = []
   for (const { by, kept } of answers) {
-    const { page, progress } = all.get(by) ?? {}
+    const { page, progress } = RESPONDERS.get(by) ?? {}
     for (const line of (await progress?.(kept, db())) ?? []) lines.push({ ...line, step: "answer", page })
   }
   return lines
@@ -99,11 +98,10 @@ async function followUps(answers: Answered["answers"]): Promise<ProgressLine[]> 
 async function openLines(event: EventHead, { record, at }: ChangeHead): Promise<ProgressLine[]> {
   const parts = record.answers.filter(({ lines }) => lines.some(({ tone }) => tone === "open"))
   if (parts.length === 0) return []
-  const all = await responders()
   const change = await absenceAgain(event, record, at)
   const lines: ProgressLine[] = []
   for (const { by, lines: recorded } of parts) {
-    const responder = all.get(by)
+    const responder = RESPONDERS.get(by)
     const again = change && (await responder?.answer(change, db()))
     for (const { key, words } of recorded.filter(({ tone }) => tone === "open")) {
       const done = !again?.lines.some((line) => line.key === key)

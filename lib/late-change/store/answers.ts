@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { AnswerLine, Applying, Writing } from "@/lib/nouns/schema/change"
-import { type GivenAnswer, responders } from "../queries/answers"
+import { type GivenAnswer, RESPONDERS } from "../queries/answers"
 import { cardsToMove } from "../rules/touched"
 import type { Answered, ChangeRecord } from "../schema/record"
 
@@ -35,10 +35,9 @@ export async function undoAnswers(
   const renaming =
     details && details.name !== subject.name ? { from: subject, to: { ...subject, name: details.name } } : null
   const undoing = { ...writing, subject, renaming, cards: cardsToMove(seats), published }
-  const all = await responders()
   const done: Answered = { answers: [], told: [] }
   for (const { by, title, kept } of [...record.answers].reverse()) {
-    const undone = await all.get(by)?.undo?.(undoing, kept)
+    const undone = await RESPONDERS.get(by)?.undo?.(undoing, kept)
     if (!undone) continue
     if (!undone.ok) return undone
     done.answers.unshift({ by, title, ...stored(undone.value.lines, undone.value.kept) })

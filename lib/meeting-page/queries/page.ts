@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { stateOfMeeting } from "@/lib/meeting-state/queries"
 import { phaseAt } from "@/lib/meeting-state/rules"
 import { listedAs } from "@/lib/meetings/rules/roster-index"
-import { NOUNS } from "@/lib/nouns/list"
+import { MEETING_LINES } from "@/lib/nouns/answers/meeting-lines"
 import type { MeetingLine } from "@/lib/nouns/schema/meeting-lines"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -51,10 +51,8 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
   const ask = { ...access, actor, meeting, phase, locale }
-  const answering = meeting.cancelled ? [] : NOUNS
-  const answers = await Promise.all(
-    answering.map(async (noun) => (await noun.meetingLines?.())?.meetingLines(ask, snapshot) ?? []),
-  )
+  const answering = meeting.cancelled ? [] : Object.values(MEETING_LINES)
+  const answers = await Promise.all(answering.map((linesOf) => linesOf(ask, snapshot)))
   const plans = mayReadFindings(actor) && !meeting.cancelled
   const t = wordsFor(locale, "meetingPage")
   const areaLine = ({ area, tasks }: AreaWork): MeetingLine => ({

@@ -65,5 +65,3 @@ export type CoverageColumn = {
   /** Releases what these people hold for the times at which they are absent. */
   release?(writing: Writing, ids: readonly string[]): Promise<Outcome<unknown>>
 }
-
-export type Coverage = { readonly coverage: readonly CoverageColumn[] }

@@ -19,9 +19,10 @@ export type Facts = {
   readonly where?: Readonly<Record<string, string>>
   /**
    * Pure. Its result joins the snapshot. `earlier` holds the facts of the nouns before it and what is `Given` to all
-   * (lib/readiness/rules/registry.ts). `known` is the result of `installation`, and undefined for a file.
+   * (lib/readiness/rules/registry.ts). `known` is the result of the noun's `Installation`, and undefined for a file.
    */
   of(rows: object, earlier: object, known?: unknown): object
-  /** Reads what only an installation knows, such as other events. */
-  readonly installation?: () => Promise<{ installation(tx: Tx, earlier: object, rows: object): Promise<unknown> }>
 }
+
+/** Reads what only an installation knows. It is declared as a method, so that each noun may name the facts and rows that it needs. */
+export type Installation = { read(tx: Tx, earlier: object, rows: object): Promise<unknown> }["read"]

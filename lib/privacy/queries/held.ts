@@ -2,6 +2,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { stampOf } from "@/lib/kernel/zoned"
+import { PERSONAL_COPIES } from "@/lib/nouns/answers/personal-copy"
 import { NOUNS } from "@/lib/nouns/list"
 import type { CopyContext, CopyLine } from "@/lib/nouns/schema/personal-copy"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
@@ -44,8 +45,7 @@ export async function heldAbout(
 ): Promise<CopyLine[]> {
   const context = await contextOf(person, locale)
   const { t, ids, stamp } = context
-  const modules = await Promise.all(NOUNS.map((noun) => noun.personalCopy?.()))
-  const worded = new Map(modules.flatMap((loaded) => Object.entries(loaded?.personalCopy ?? {})))
+  const worded = new Map(Object.values(PERSONAL_COPIES).flatMap((copy) => Object.entries(copy)))
   const parts = NOUNS.flatMap(({ name: noun, tables = {} }) =>
     Object.entries(tables).map(([name, table]) =>
       worded.has(name) ? (worded.get(name)?.(context) ?? []) : declaredLines(noun, name, table, context),

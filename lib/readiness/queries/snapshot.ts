@@ -1,6 +1,8 @@
 import { columnsRead, readEventRows } from "@/lib/events/queries/rows"
 import type { EventHead } from "@/lib/events/schema"
 import { toMinutes } from "@/lib/kernel/interval"
+import { INSTALLATION } from "@/lib/nouns/answers/installation"
+import { NOUNS } from "@/lib/nouns/list"
 import { TABLES } from "@/lib/nouns/tables"
 import { officeSettingsOf } from "@/lib/office/queries/settings"
 import { clock } from "@/lib/platform/clock"
@@ -25,9 +27,9 @@ export async function snapshotOf(event: EventHead, tx: Tx = db()): Promise<Event
     documentWords: wordsFor("zh-CN", "documents"),
     coverage: () => printFontCoverage("serif"),
   })
-  for (const facts of FACTS) {
-    const known = await (await facts.installation?.())?.installation(tx, snapshot, rows)
-    Object.assign(snapshot, facts.of(rows, snapshot, known))
+  for (const { name, facts } of NOUNS) {
+    const known = await INSTALLATION[name]?.(tx, snapshot, rows)
+    Object.assign(snapshot, facts?.of(rows, snapshot, known))
   }
   return snapshot
 }

@@ -1,7 +1,7 @@
 import { eventFor } from "@/lib/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
-import { NOUNS } from "@/lib/nouns/list"
+import { SEARCHES } from "@/lib/nouns/answers/search"
 import type { SearchHit, SearchQuestion } from "@/lib/nouns/schema/search"
 import { knownSearchKey } from "@/lib/people/queries/search-keys"
 import { best } from "../rules/best"
@@ -27,7 +27,6 @@ export async function searchFor(
       return best(keyed, query, most).map(({ item }) => item)
     },
   }
-  const searches = await Promise.all(NOUNS.flatMap((noun) => noun.search?.() ?? []))
-  searches.sort((a, b) => a.order - b.order)
+  const searches = Object.values(SEARCHES).sort((a, b) => a.order - b.order)
   return (await Promise.all(searches.map(({ search }) => search(question)))).flat()
 }

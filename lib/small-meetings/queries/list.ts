@@ -26,7 +26,7 @@ export type MeetingLine = {
 type Listing = { when: "upcoming" | "past"; page: number; bodyId?: string; now: Date }
 
 /** One page of the small meetings that the actor may see: the next first, or the latest first. */
-export async function meetingLines(
+export async function meetingListPage(
   actor: UserActor,
   { when, page, bodyId, now }: Listing,
 ): Promise<{ lines: MeetingLine[]; pages: number }> {

@@ -5,16 +5,14 @@ import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import { kindRules } from "@/lib/meetings/schema/kinds"
-import { NOUNS } from "@/lib/nouns/list"
+import { CALENDARS } from "@/lib/nouns/answers/calendar"
 import type { OfficeEntry } from "@/lib/nouns/schema/calendar"
 import { db } from "@/lib/platform/db"
 import type { CalendarEntry } from "../schema"
 
 /** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
 export async function officeEntries(actor: UserActor, period: Interval, locale?: Locale): Promise<OfficeEntry[]> {
-  const lists = await Promise.all(
-    NOUNS.map(async (noun) => (await noun.calendar?.())?.calendar(actor, period, locale) ?? []),
-  )
+  const lists = await Promise.all(Object.values(CALENDARS).map((calendar) => calendar(actor, period, locale)))
   return lists.flat()
 }
 

@@ -3,11 +3,13 @@ import { lockDraft } from "@/lib/events/store/draft"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/ledger/store/transaction"
-import { NOUNS } from "@/lib/nouns/list"
+import { AFTER_RESTORE } from "@/lib/nouns/answers/after-restore"
+import { TURNS } from "@/lib/nouns/answers/turn"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { laterStep } from "@/lib/undo-steps/queries/later"
 import { undoableFor } from "@/lib/undo-steps/queries/undoable"
+import { STEP_AREAS } from "@/lib/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/undo-steps/schema/removed"
 import { keepNoSteps } from "@/lib/undo-steps/store/keep"
 import { takeRemoved } from "@/lib/undo-steps/store/remove-rows"
@@ -16,7 +18,7 @@ import type { Turned, TurnStep } from "../schema"
 
 /** Lets every noun look at what has come back. Returns the tables in which something has not. */
 async function missingAfter(tx: Tx, removed: RemovedRows): Promise<string[]> {
-  for (const { afterRestore } of NOUNS) if (afterRestore) await (await afterRestore()).afterRestore(tx, removed)
+  for (const afterRestore of Object.values(AFTER_RESTORE)) await afterRestore(tx, removed)
   return missingRows(tx, removed)
 }
 
@@ -38,9 +40,8 @@ async function turnIn(tx: Tx, actor: UserActor, ask: TurnStep): Promise<Outcome<
   const access = await eventFor(actor, ask.eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
   const known = await tx.step.findFirst({ where: { id, eventId: ask.eventId }, select: { area: true } })
-  const undo = NOUNS.find((noun) => noun.undo && noun.undo.area === known?.area)?.undo
-  if (!undo) return refuse({ code: "no_such_step" })
-  const { area } = undo
+  const area = STEP_AREAS.find((one) => one === known?.area)
+  if (!area) return refuse({ code: "no_such_step" })
   const locked = await lockDraft(tx, actor, ask.eventId, area)
   if (!locked.ok) return locked
   // Read under the lock: somebody may have been faster.
@@ -51,8 +52,7 @@ async function turnIn(tx: Tx, actor: UserActor, ask: TurnStep): Promise<Outcome<
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
-  const { turn } = await undo.load()
-  const turned = await turn(tx, actor, { ...step, removed }, ask.redo, access.event.zone)
+  const turned = await TURNS[area](tx, actor, { ...step, removed }, ask.redo, access.event.zone)
   if (!turned.ok) return turned
   const tables = await missingAfter(tx, removed)
   if (tables.length > 0 && !ask.anyway) return refuse({ code: "rows_cannot_return", tables })

@@ -1,16 +1,17 @@
 import { expect, test } from "vitest"
 import { columnsOf } from "@/lib/kernel/tables/table"
+import { ON_CHANGE } from "@/lib/nouns/answers/on-change"
 import { NOUNS } from "@/lib/nouns/list"
 
 // tests/store/nouns/tables.test.ts makes sure that the declarations name every reference that the database has.
 test("a table that refers to a person or a meeting has a noun that answers a change, or says why it need not", () => {
-  const silent = NOUNS.filter(({ onChange }) => !onChange).flatMap(({ name: noun, tables = {} }) =>
+  const silent = NOUNS.filter(({ name }) => !ON_CHANGE[name]).flatMap(({ name: noun, tables = {} }) =>
     Object.entries(tables)
       .filter(([, table]) => !table.ignoresChange)
       .filter(([, table]) =>
         columnsOf(table).some(({ refers = "" }) => /^(Person|Participation|Meeting)$/.test(refers)),
       )
-      .map(([name]) => `${name}: write onChange in lib/${noun}/noun.ts, or ignoresChange in the options of the table`),
+      .map(([name]) => `${name}: write lib/${noun}/store/on-change.ts, or ignoresChange in the options of the table`),
   )
   expect(silent).toEqual([])
 })

@@ -48,7 +48,7 @@ import { yearAtDesk } from "@/lib/replies/queries/pages"
 import { promisesOf } from "@/lib/replies/rules/state"
 import { meetingsWithSheets } from "@/lib/run-sheet/queries/sheets"
 import { screensFor } from "@/lib/screens/queries/screens"
-import { meetingLines } from "@/lib/small-meetings/queries/list"
+import { meetingListPage } from "@/lib/small-meetings/queries/list"
 import { deskPage } from "@/lib/suggestions/queries/pages"
 import { fallsShort } from "@/lib/suggestions/rules/signers"
 import { deskView } from "@/lib/suggestions/schema/asks"
@@ -98,7 +98,7 @@ test("the office's pages have something to show", async () => {
   const across = await bodyAttendance(actor, bodyId, { year: "2026", today: "2026-10-01" }, now)
   const pages = {
     myTasks: (await myTasks(as("CLERK"))).tasks,
-    pastMeetings: (await meetingLines(actor, { when: "past", page: 1, bodyId, now })).lines,
+    pastMeetings: (await meetingListPage(actor, { when: "past", page: 1, bodyId, now })).lines,
     rooms: await roomsWeek(actor, from, to),
     approvals: (await pendingApprovals(actor, from)).bookings,
     appointments: await appointmentsFor(actor, from, to),

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest"
 import { rowsSearched } from "@/lib/kernel/tables/selection"
 import type { Tables } from "@/lib/kernel/tables/table"
+import { PERSONAL_COPIES } from "@/lib/nouns/answers/personal-copy"
 import { NOUNS } from "@/lib/nouns/list"
 import { TABLES } from "@/lib/nouns/tables"
 import { db } from "@/lib/platform/db"
@@ -128,8 +129,7 @@ test("every table leads to its event, or belongs to the office", () => {
   for (const table of Object.keys(declared)) expect(() => rowsSearched(declared, table)).not.toThrow()
 })
 
-test("the parts of a person's copy are named for declared tables", async () => {
-  const modules = await Promise.all(NOUNS.map((noun) => noun.personalCopy?.()))
-  const named = modules.flatMap((loaded) => Object.keys(loaded?.personalCopy ?? {}))
+test("the parts of a person's copy are named for declared tables", () => {
+  const named = Object.values(PERSONAL_COPIES).flatMap((copy) => Object.keys(copy))
   expect(named.filter((table, at) => !declared[table] || named.indexOf(table) < at)).toEqual([])
 })

@@ -17,7 +17,7 @@ import { draftLetter } from "@/lib/letters/store/letters"
 import { inboxOf } from "@/lib/notices/queries/inbox"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { meetingLines } from "@/lib/small-meetings/queries/list"
+import { meetingListPage } from "@/lib/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/small-meetings/queries/meeting"
 import { noticeDeskOf } from "@/lib/small-meetings/queries/notice"
 import { previewMeeting } from "@/lib/small-meetings/queries/preview"
@@ -136,7 +136,7 @@ it("a clerk of an empty office holds a meeting from pasted names, sends, prints,
   expect(sent.map((outcome) => valueIn(outcome).people).sort()).toEqual([0, 5])
   expect((await deskOf(clerk, meetingId)).state).toBe("sent")
   // No mail has left yet, so the list does not call it done, and the sender finds it among what waits.
-  expect((await meetingLines(clerk, { when: "upcoming", page: 1, now: NOW })).lines).toMatchObject([
+  expect((await meetingListPage(clerk, { when: "upcoming", page: 1, now: NOW })).lines).toMatchObject([
     { state: "unreached" },
   ])
   expect((await waitingFor(clerk, NOW)).map(({ sentence }) => sentence)).toContain("预算审查座谈会：5 人尚未收到通知")

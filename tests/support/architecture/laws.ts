@@ -34,7 +34,7 @@ const layers = eachImport("layers point downwards", (from, file, used, to) => {
   if (from.area === "sheets" && to.area !== "kernel" && to.area !== "sheets")
     return "the readers of sheets are pure and know no noun"
   if (
-    /^lib\/nouns\/(list|tables)\.ts$/.test(used.target) &&
+    /^lib\/nouns\/(list|tables|answers\/.+)\.ts$/.test(used.target) &&
     from.area !== "app" &&
     from.area !== "cli" &&
     from.area !== "nouns"
