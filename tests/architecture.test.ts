@@ -108,9 +108,9 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "app/(office)/people/actions.ts": `import { revalidatePath } from "next/cache"` },
     ],
     [
-      "only platform/auth.ts imports next-auth",
+      "only platform/auth-handler.ts imports next-auth",
       { "app/page.tsx": `import { getServerSession } from "next-auth/next"` },
-      { "lib/platform/auth.ts": `import NextAuth from "next-auth"` },
+      { "lib/platform/auth-handler.ts": `import NextAuth from "next-auth"` },
     ],
     [
       "components have no data access",

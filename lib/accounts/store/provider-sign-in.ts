@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/audit/store"
-import type { OpenedSession } from "@/lib/platform/auth"
+import type { OpenedSession } from "@/lib/platform/auth-handler"
 import { transaction } from "@/lib/platform/db"
 import type { Visitor } from "@/lib/platform/visitor"
 import { rememberDevice } from "../rules/known-device"

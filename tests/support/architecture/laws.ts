@@ -82,9 +82,9 @@ const revalidation = eachImport("only actions.ts revalidates", (_, file, used) =
   return /^app\/.*\/?actions\.ts$/.test(file) ? null : "revalidate in the app/**/actions.ts that calls this"
 })
 
-const AUTH = ["lib/platform/auth.ts", "lib/platform/session-token.ts"]
+const AUTH = ["lib/platform/auth-handler.ts", "lib/platform/session-token.ts"]
 
-const auth = eachImport("only platform/auth.ts imports next-auth", (_, file, used) => {
+const auth = eachImport("only platform/auth-handler.ts imports next-auth", (_, file, used) => {
   if (used.ours || !/^next-auth($|\/)/.test(used.target)) return null
   return AUTH.includes(file) || file.startsWith("app/api/auth/") ? null : "go through lib/platform/auth.ts"
 })

@@ -1,7 +1,7 @@
 import { signInByProvider } from "@/lib/accounts/store/provider-sign-in"
 import { signOut } from "@/lib/accounts/store/sessions"
 import { signIn } from "@/lib/accounts/store/sign-in"
-import { authHandler } from "@/lib/platform/auth"
+import { authHandler } from "@/lib/platform/auth-handler"
 import { route } from "@/lib/platform/route"
 
 const handler = authHandler({ open: signIn, openNamed: signInByProvider, close: signOut })
