@@ -6,12 +6,14 @@ import { fairTurns } from "./aside/fair-turns"
 import type { Tasks } from "./aside/tasks"
 import { Undone } from "./aside/undone"
 import { asker, asking } from "./asker"
+import { clockAhead } from "./clock"
+import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { productRoot } from "./root"
 
 /** A process that has nothing to do ends after this time and gives back its memory (milliseconds). */
 const IDLE = 20_000
-/** Whatever takes longer is ended, with its process (milliseconds). */
+/** A task that has used more processor time is ended, with its process. Waiting for a busy machine does not count (milliseconds). */
 export const LONGEST = 120_000
 /** Tasks of one user that may wait; further ones are refused at once. */
 export const WAITING = 20
@@ -53,18 +55,20 @@ function thrown(error: unknown): unknown {
   return Object.assign(new Error(name), details, { name })
 }
 
+/** Whether the process has gone without an answer, as it does when a task has used up its processor time (aside/watchdog.mjs). */
+const hasDied = (error: unknown): boolean => error instanceof Error && error.message === "Worker exited unexpectedly"
+
 /** What the process beside gets. `module`: from the product's root, without its ending; by default aside/tasks.ts. */
 type Job = {
   readonly module?: string
   readonly name: string
   readonly input: readonly unknown[]
-  readonly from: { readonly user: string; readonly address: string }
 }
 
 /** Whether this process is the web server. Elsewhere (command line, tests, the processes beside) tasks run in place. */
 const isServer = (): boolean => process.env.NEXT_RUNTIME === "nodejs"
 
-async function run(job: Omit<Job, "from">, toItsEnd: boolean): Promise<unknown> {
+async function run(job: Job, toItsEnd: boolean): Promise<unknown> {
   shared.huiwuAside ??= start()
   const pool = await shared.huiwuAside
   const { user = "", address = "", gone } = asker() ?? {}
@@ -72,12 +76,17 @@ async function run(job: Omit<Job, "from">, toItsEnd: boolean): Promise<unknown> 
     // Not AbortSignal.any: Node 20 collects a time-out that only it refers to, which then never fires.
     const end = new AbortController()
     const abort = (): void => end.abort()
-    const late = setTimeout(abort, LONGEST)
+    const late = setTimeout(abort, HANGS_AFTER)
+    const began = performance.now()
     if (!toItsEnd) gone?.addEventListener("abort", abort)
     try {
-      return await pool.run({ ...job, from: { user, address } }, { signal: end.signal })
+      return await pool.run(
+        { ...job, from: { user, address }, ahead: clockAhead(), longest: LONGEST },
+        { signal: end.signal },
+      )
     } catch (error) {
-      throw end.signal.aborted ? new Undone({ code: "took_too_long" }) : thrown(error)
+      const wasEnded = hasDied(error) && performance.now() - began > LONGEST
+      throw end.signal.aborted || wasEnded ? new Undone({ code: "took_too_long" }) : thrown(error)
     } finally {
       clearTimeout(late)
       gone?.removeEventListener("abort", abort)

@@ -6,6 +6,7 @@ import { Prisma, PrismaClient } from "@/lib/generated/prisma/client"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { watchPool } from "./database-presence"
 import { breakdownOf, isDeadlock } from "./db-errors"
+import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
 import { patient } from "./patient"
@@ -27,8 +28,8 @@ const shared = globalThis as typeof globalThis & { huiwuPrisma?: Shared }
 
 /** Whoever gets no connection within this time is told, instead of waiting for ever (milliseconds). */
 const LONGEST_WAIT = 30_000
-/** For every transaction that does not say otherwise. Prisma's own two and five seconds are passed in any rush. */
-const transactionOptions = { maxWait: LONGEST_WAIT, timeout: 30_000 }
+/** For every transaction. Prisma's own two and five seconds are passed in any rush. */
+const transactionOptions = { maxWait: LONGEST_WAIT, timeout: HANGS_AFTER }
 
 function connected(): Shared {
   const url = process.env.DATABASE_URL

@@ -22,9 +22,6 @@ export type Run = { readonly eventId: string; readonly runId: string }
 type MadeFile = { bytes: Uint8Array<ArrayBuffer> | null; form: FileForm; ending: string; pages: number }
 type Gathered = { made: (ArchivePaper & MadeFile)[]; unmade: ArchivePaper[]; missing: string[] }
 
-/** Milliseconds for writing all files. */
-const LONGEST = 100_000
-
 /** Null when the paper is refused or fails. One such paper must not cost the office all others. */
 async function fileOf({ file, key }: ArchivePaper): Promise<MadeFile | null> {
   if (!file) return { bytes: null, form: "listed", ending: "", pages: 0 }
@@ -72,30 +69,27 @@ async function writeItems(tx: Tx, event: EventHead, { made, unmade }: Gathered, 
 }
 
 const writeArchive = (actor: UserActor, { eventId, runId }: Run, event: EventHead, gathered: Gathered, now: Date) =>
-  inTransaction<Outcome<null>>(
-    async (tx) => {
-      const access = await lockToRun(tx, actor, eventId)
-      if (!access.ok) return access
-      const row = await tx.archive.findFirst({ where: { eventId, runId } })
-      if (!row) return accept(null)
-      await writeItems(tx, event, gathered, row.sealed)
-      const unmade = gathered.unmade.map(({ title }) => title)
-      const t = wordsFor(DEFAULT_LOCALE, "archive")
-      const missing = [...gathered.missing, ...unmade.map((title) => t("gaps.unmade", { title }))]
-      await tx.archive.update({
-        where: { eventId },
-        data: { madeAt: now, madeByName: actor.name, revision: event.draftRevision, missing, unmade, runId: "" },
-      })
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "archive.gather",
-        subject: { kind: "event", id: eventId, title: event.title },
-        after: { count: await tx.archiveItem.count({ where: { eventId } }) },
-      })
-      return accept(null)
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<null>>(async (tx) => {
+    const access = await lockToRun(tx, actor, eventId)
+    if (!access.ok) return access
+    const row = await tx.archive.findFirst({ where: { eventId, runId } })
+    if (!row) return accept(null)
+    await writeItems(tx, event, gathered, row.sealed)
+    const unmade = gathered.unmade.map(({ title }) => title)
+    const t = wordsFor(DEFAULT_LOCALE, "archive")
+    const missing = [...gathered.missing, ...unmade.map((title) => t("gaps.unmade", { title }))]
+    await tx.archive.update({
+      where: { eventId },
+      data: { madeAt: now, madeByName: actor.name, revision: event.draftRevision, missing, unmade, runId: "" },
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "archive.gather",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after: { count: await tx.archiveItem.count({ where: { eventId } }) },
+    })
+    return accept(null)
+  })
 
 /**
  * Makes every paper of an event and files them all at once, for a run that `beginGathering` has opened. It reports its progress in the

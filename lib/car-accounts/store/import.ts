@@ -61,32 +61,29 @@ export const importList = (
   ask: ListFile & { digest: string },
   now: Date,
 ): Promise<Outcome<ListImported>> =>
-  inTransaction<Outcome<ListImported>>(
-    async (tx) => {
-      await lockCars(tx)
-      if (!mayDispatch(actor, await carRuleOf(tx))) return refuse({ code: "not_allowed" })
-      const planned = await plannedList(tx, actor, ask, now)
-      if (!planned.ok) return planned
-      const { plan, preview } = planned.value
-      if (preview.digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
-      if (plan.writes.length === 0) return refuse({ code: "nothing_to_import" })
-      const writing = { tx, actor, now }
-      const written = await (plan.list === "vehicles"
-        ? writeFleet(writing, plan.writes)
-        : plan.list === "places"
-          ? writePlaces(writing, plan.writes)
-          : insertPastTrips(writing, plan.writes))
-      if (!written.ok) return written
-      const count = (status: string): number => plan.rows.filter((row) => row.status === status).length
-      const done = {
-        created: count("create"),
-        updated: count("update"),
-        unchanged: count("unchanged"),
-        errors: count("error"),
-      }
-      const subject = { kind: "car_register", id: ask.list, title: ask.file.name }
-      await writeAudit(tx, actor, { action: "car_register.import", subject, after: done })
-      return accept(done)
-    },
-    { timeoutMs: 120_000 },
-  )
+  inTransaction<Outcome<ListImported>>(async (tx) => {
+    await lockCars(tx)
+    if (!mayDispatch(actor, await carRuleOf(tx))) return refuse({ code: "not_allowed" })
+    const planned = await plannedList(tx, actor, ask, now)
+    if (!planned.ok) return planned
+    const { plan, preview } = planned.value
+    if (preview.digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (plan.writes.length === 0) return refuse({ code: "nothing_to_import" })
+    const writing = { tx, actor, now }
+    const written = await (plan.list === "vehicles"
+      ? writeFleet(writing, plan.writes)
+      : plan.list === "places"
+        ? writePlaces(writing, plan.writes)
+        : insertPastTrips(writing, plan.writes))
+    if (!written.ok) return written
+    const count = (status: string): number => plan.rows.filter((row) => row.status === status).length
+    const done = {
+      created: count("create"),
+      updated: count("update"),
+      unchanged: count("unchanged"),
+      errors: count("error"),
+    }
+    const subject = { kind: "car_register", id: ask.list, title: ask.file.name }
+    await writeAudit(tx, actor, { action: "car_register.import", subject, after: done })
+    return accept(done)
+  })

@@ -47,30 +47,27 @@ export async function writeUpdates(
  * import_changed_meanwhile, nothing_to_import, member_already.
  */
 export const importMembers = (actor: Actor, ask: MembersFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<MembersImported>>(
-    async (tx) => {
-      const body = await lockBody(tx, actor, ask.bodyId, "keep")
-      if (!body.ok) return body
-      const planned = await plannedMembers(tx, actor, body.value, ask, now)
-      if (!planned.ok) return planned
-      const { plan, digest } = planned.value
-      if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
-      const done = {
-        created: plan.create.length,
-        updated: plan.update.length,
-        unchanged: plan.unchanged,
-        errors: plan.errors,
-      }
-      if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
-      const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
-        return { ...placeOfValues(values), personId, name: values.name }
-      })
-      const added = await insertMembers(tx, actor, body.value, people, { fromDay: ask.fromDay, untilDay: null })
-      const updated = added.ok ? await writeUpdates(tx, actor, body.value, plan) : added
-      if (!updated.ok) return updated
-      const after = { ...done, file: ask.file.name }
-      await writeAudit(tx, actor, { action: "directory.member_import", subject: bodySubject(body.value), after })
-      return accept(done)
-    },
-    { timeoutMs: 120_000 },
-  )
+  inTransaction<Outcome<MembersImported>>(async (tx) => {
+    const body = await lockBody(tx, actor, ask.bodyId, "keep")
+    if (!body.ok) return body
+    const planned = await plannedMembers(tx, actor, body.value, ask, now)
+    if (!planned.ok) return planned
+    const { plan, digest } = planned.value
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    const done = {
+      created: plan.create.length,
+      updated: plan.update.length,
+      unchanged: plan.unchanged,
+      errors: plan.errors,
+    }
+    if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
+    const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
+      return { ...placeOfValues(values), personId, name: values.name }
+    })
+    const added = await insertMembers(tx, actor, body.value, people, { fromDay: ask.fromDay, untilDay: null })
+    const updated = added.ok ? await writeUpdates(tx, actor, body.value, plan) : added
+    if (!updated.ok) return updated
+    const after = { ...done, file: ask.file.name }
+    await writeAudit(tx, actor, { action: "directory.member_import", subject: bodySubject(body.value), after })
+    return accept(done)
+  })

@@ -63,31 +63,28 @@ async function takeOffers(
  * Refuses `offers_changed` when one that was shown is no longer open.
  */
 export const settleOffers = (actor: Actor, { eventId, shown, accepted }: z.output<typeof settleOffersAsk>) =>
-  inTransaction<Outcome<{ taken: number }>>(
-    async (tx) => {
-      const opened = await openDraft(tx, actor, eventId, "people")
-      if (!opened.ok) return opened
-      const { event } = opened.value
-      const shownKeys = new Set(shown)
-      const acceptedKeys = new Set(accepted)
-      const offers = (await openOffers(tx, actor, event)).filter(({ key }) => shownKeys.has(key))
-      if (offers.length !== shownKeys.size) return refuse({ code: "offers_changed" })
-      for (const { kind, eventBodyId, member } of offers) {
-        const { personId, role, rank, category, delegation } = member
-        await tx.takenMember.deleteMany({ where: { eventBodyId, personId } })
-        if (kind !== "leave")
-          await tx.takenMember.create({ data: { eventBodyId, personId, role, rank, category, delegation } })
-      }
-      const taken = offers.filter(({ key }) => acceptedKeys.has(key))
-      const written = await takeOffers(tx, actor, eventId, taken)
-      if (!written.ok) return written
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "directory.offers",
-        subject: { kind: "event", id: eventId, title: event.title },
-        after: { changed: taken.length, unchanged: offers.length - taken.length },
-      })
-      return accept({ taken: taken.length })
-    },
-    { timeoutMs: 120_000 },
-  )
+  inTransaction<Outcome<{ taken: number }>>(async (tx) => {
+    const opened = await openDraft(tx, actor, eventId, "people")
+    if (!opened.ok) return opened
+    const { event } = opened.value
+    const shownKeys = new Set(shown)
+    const acceptedKeys = new Set(accepted)
+    const offers = (await openOffers(tx, actor, event)).filter(({ key }) => shownKeys.has(key))
+    if (offers.length !== shownKeys.size) return refuse({ code: "offers_changed" })
+    for (const { kind, eventBodyId, member } of offers) {
+      const { personId, role, rank, category, delegation } = member
+      await tx.takenMember.deleteMany({ where: { eventBodyId, personId } })
+      if (kind !== "leave")
+        await tx.takenMember.create({ data: { eventBodyId, personId, role, rank, category, delegation } })
+    }
+    const taken = offers.filter(({ key }) => acceptedKeys.has(key))
+    const written = await takeOffers(tx, actor, eventId, taken)
+    if (!written.ok) return written
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "directory.offers",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after: { changed: taken.length, unchanged: offers.length - taken.length },
+    })
+    return accept({ taken: taken.length })
+  })

@@ -37,15 +37,12 @@ export const inRoster = <T>(
   now: Date,
   work: (open: OpenDuty) => Promise<Outcome<T>>,
 ) =>
-  inTransaction<Outcome<T>>(
-    async (tx) => {
-      const worker = await workerIn(tx, actor, eventId)
-      if (!worker.ok) return worker
-      if (!worker.value.plans && (who === "planners" || worker.value.id === "")) return refuse({ code: "not_allowed" })
-      return work({ ...worker.value, tx, actor, now, facts: await dutyFactsOf(worker.value.event, tx) })
-    },
-    { timeoutMs: 30_000 },
-  )
+  inTransaction<Outcome<T>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    if (!worker.value.plans && (who === "planners" || worker.value.id === "")) return refuse({ code: "not_allowed" })
+    return work({ ...worker.value, tx, actor, now, facts: await dutyFactsOf(worker.value.event, tx) })
+  })
 
 /** The audit record of something that happened to a shift, or to the whole roster. */
 export const dutyRecord = ({ event }: OpenDuty, action: string, shift?: Shift): AuditRecord => ({

@@ -122,74 +122,69 @@ export type ImportedEvent = {
  * not_allowed, event_file_wrong.
  */
 export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: NextTime, now: Date) =>
-  ledgerTransaction<ImportedEvent, Refusal>(
-    async (tx) => {
-      if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
-      const {
-        known,
-        renamed,
-        tables: matched,
-      } = await matchExisting(
+  ledgerTransaction<ImportedEvent, Refusal>(async (tx) => {
+    if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
+    const {
+      known,
+      renamed,
+      tables: matched,
+    } = await matchExisting(
+      tx,
+      actor,
+      startsOn ? forNextTime(TABLES, file.tables, { startsOn, title }, now) : file.tables,
+    )
+    const tables = withNewIds(matched, known, newId)
+    const given = tables.Event[0] as FileTables["Event"][number]
+    const event = {
+      ...given,
+      // No file becomes the container of the office's own duty and plans.
+      kind: given.kind === "office" ? "event" : given.kind,
+      ...(title && !startsOn ? { title, shortTitle: title.slice(0, 40) } : {}),
+    }
+    const existing = new Set<unknown>(known.values())
+    const PersonalLink = tables.PersonalLink.map((link) => ({ ...link, tokenHash: link.id, revokedAt: now }))
+    // A copy follows up nobody.
+    const Notice = tables.Notice.map((notice) => ({ ...notice, chasedAt: notice.answerBy }))
+    const first: FileTables = { ...tables, Event: [event], PersonalLink, Notice, Waiver: [], GateClosing: [] }
+    for (const [table] of FILE_TABLES) {
+      const written = await insertTable(
         tx,
-        actor,
-        startsOn ? forNextTime(TABLES, file.tables, { startsOn, title }, now) : file.tables,
+        table,
+        rowsIn(first, table).filter(({ id }) => !existing.has(id)),
       )
-      const tables = withNewIds(matched, known, newId)
-      const given = tables.Event[0] as FileTables["Event"][number]
-      const event = {
-        ...given,
-        // No file becomes the container of the office's own duty and plans.
-        kind: given.kind === "office" ? "event" : given.kind,
-        ...(title && !startsOn ? { title, shortTitle: title.slice(0, 40) } : {}),
-      }
-      const existing = new Set<unknown>(known.values())
-      const PersonalLink = tables.PersonalLink.map((link) => ({ ...link, tokenHash: link.id, revokedAt: now }))
-      // A copy follows up nobody.
-      const Notice = tables.Notice.map((notice) => ({ ...notice, chasedAt: notice.answerBy }))
-      const first: FileTables = { ...tables, Event: [event], PersonalLink, Notice, Waiver: [], GateClosing: [] }
-      for (const [table] of FILE_TABLES) {
-        const written = await insertTable(
-          tx,
-          table,
-          rowsIn(first, table).filter(({ id }) => !existing.has(id)),
-        )
-        if (!written.ok) return written
-      }
-      // Files of earlier releases hold no states of meetings, only the records that show them.
-      if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
-      if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
-      const opened = await openMeetings(tx, actor, event.id)
-      if (!opened.ok) return opened
-      const holds = await rewriteHolds(tx, opened.value, new Set())
-      if (!holds.ok) return holds
-      const reseated = startsOn ? await startAfresh(tx, actor, file.tables, matched, tables) : accept([])
-      if (!reseated.ok) return reseated
-      const findings =
-        tables.Waiver.length + tables.GateClosing.length > 0
-          ? (await findingStream(opened.value.event, tx)).findings
-          : []
-      const signed = signedFromFile(tables, findings)
-      for (const table of ["Waiver", "GateClosing"] as const) {
-        const written = await insertTable(tx, table, signed[table])
-        if (!written.ok) return written
-      }
-      const after = {
-        title: event.title,
-        startsOn: event.startsOn,
-        people: tables.Participation.length,
-        meetings: tables.Meeting.length,
-        tasks: tables.Task.length,
-      }
-      await writeAudit(tx, actor, {
-        eventId: event.id,
-        action: "event.import",
-        subject: { kind: "event", id: event.id, title: event.title },
-        after,
-      })
-      return accept({ ...after, eventId: event.id, renamed, reseated: reseated.value })
-    },
-    { timeoutMs: 120_000 },
-  )
+      if (!written.ok) return written
+    }
+    // Files of earlier releases hold no states of meetings, only the records that show them.
+    if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
+    if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
+    const opened = await openMeetings(tx, actor, event.id)
+    if (!opened.ok) return opened
+    const holds = await rewriteHolds(tx, opened.value, new Set())
+    if (!holds.ok) return holds
+    const reseated = startsOn ? await startAfresh(tx, actor, file.tables, matched, tables) : accept([])
+    if (!reseated.ok) return reseated
+    const findings =
+      tables.Waiver.length + tables.GateClosing.length > 0 ? (await findingStream(opened.value.event, tx)).findings : []
+    const signed = signedFromFile(tables, findings)
+    for (const table of ["Waiver", "GateClosing"] as const) {
+      const written = await insertTable(tx, table, signed[table])
+      if (!written.ok) return written
+    }
+    const after = {
+      title: event.title,
+      startsOn: event.startsOn,
+      people: tables.Participation.length,
+      meetings: tables.Meeting.length,
+      tasks: tables.Task.length,
+    }
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "event.import",
+      subject: { kind: "event", id: event.id, title: event.title },
+      after,
+    })
+    return accept({ ...after, eventId: event.id, renamed, reseated: reseated.value })
+  })
 
 /** Reads and imports what a browser has sent. */
 export async function uploadEvent(

@@ -14,9 +14,6 @@ import type { Step, StepKind } from "../schema/item"
 import { type Books, latest, openBooks } from "./books"
 import { unitNamed } from "./parts"
 
-/** Milliseconds for a ledger of ten years. */
-const LONGEST = 300_000
-
 type NewStep = Step & Prisma.FollowUpStepCreateManyInput
 
 /** The history that a row of a ledger tells of. Nobody is told of it. */
@@ -106,20 +103,17 @@ export type LedgerImported = Readonly<Record<"created" | "unchanged" | "errors",
 
 /** Imports what the preview showed. Refusals: as `plannedLedger`, import_changed_meanwhile, nothing_to_import. */
 export const importLedger = (actor: UserActor, ask: LedgerFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<LedgerImported>>(
-    async (tx) => {
-      const books = await openBooks(tx, actor, now)
-      const planned = await plannedLedger(tx, actor, ask, now)
-      if (!planned.ok) return planned
-      const { rows, items, digest } = planned.value
-      if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
-      if (items.length === 0) return refuse({ code: "nothing_to_import" })
-      await writeImported(books, items)
-      const count = (status: string): number => rows.filter((row) => row.status === status).length
-      const done = { created: items.length, unchanged: count("unchanged"), errors: count("error") }
-      const subject = { kind: "file", id: digest, title: ask.file.name }
-      await writeAudit(tx, actor, { action: "follow_up.import", subject, after: done })
-      return accept(done)
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<LedgerImported>>(async (tx) => {
+    const books = await openBooks(tx, actor, now)
+    const planned = await plannedLedger(tx, actor, ask, now)
+    if (!planned.ok) return planned
+    const { rows, items, digest } = planned.value
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (items.length === 0) return refuse({ code: "nothing_to_import" })
+    await writeImported(books, items)
+    const count = (status: string): number => rows.filter((row) => row.status === status).length
+    const done = { created: items.length, unchanged: count("unchanged"), errors: count("error") }
+    const subject = { kind: "file", id: digest, title: ask.file.name }
+    await writeAudit(tx, actor, { action: "follow_up.import", subject, after: done })
+    return accept(done)
+  })

@@ -112,27 +112,24 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
 
 /** The same for everybody of the published version: for an event that asks for invitations after it has published. */
 export const inviteEverybody = (actor: Actor, { eventId }: { eventId: string }, now: Date) =>
-  inTransaction<Outcome<number>>(
-    async (tx) => {
-      const access = await lockForDay(tx, actor, eventId, maySendNotices)
-      if (!access.ok) return access
-      const { event } = access.value
-      const parts = await tx.itinerary.findMany({
-        where: { versionId: (await latestPublished(tx, eventId))?.id ?? "" },
-      })
-      const mails = await inviteByMail(
-        tx,
-        event,
-        parts.map((part) => [part.participationId, entriesFormat.open(part.entries)]),
-        now,
-      )
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "mail.send",
-        subject: { kind: "event", id: eventId, title: event.title },
-        after: { mails },
-      })
-      return accept(mails)
-    },
-    { timeoutMs: 120_000 },
-  )
+  inTransaction<Outcome<number>>(async (tx) => {
+    const access = await lockForDay(tx, actor, eventId, maySendNotices)
+    if (!access.ok) return access
+    const { event } = access.value
+    const parts = await tx.itinerary.findMany({
+      where: { versionId: (await latestPublished(tx, eventId))?.id ?? "" },
+    })
+    const mails = await inviteByMail(
+      tx,
+      event,
+      parts.map((part) => [part.participationId, entriesFormat.open(part.entries)]),
+      now,
+    )
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "mail.send",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after: { mails },
+    })
+    return accept(mails)
+  })

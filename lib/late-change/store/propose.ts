@@ -37,17 +37,14 @@ export async function changeTransaction<T>(
   work: (tx: Tx, opened: OpenedForChange) => Promise<Outcome<T>>,
 ): Promise<Outcome<T>> {
   const attempt = (before: typeof draftFindings) =>
-    ledgerTransaction<T, Refusal>(
-      async (tx) => {
-        const opened = await openDraft(tx, actor, eventId, "run")
-        if (!opened.ok) return opened
-        // It is taken back as a whole (undo.ts).
-        keepNoSteps(tx)
-        const read = await readPlan(opened.value.event, tx)
-        return work(tx, { ...opened.value, read, blockers: blockersByPlace(await before(read.event, tx, read)) })
-      },
-      { timeoutMs: 60_000 },
-    )
+    ledgerTransaction<T, Refusal>(async (tx) => {
+      const opened = await openDraft(tx, actor, eventId, "run")
+      if (!opened.ok) return opened
+      // It is taken back as a whole (undo.ts).
+      keepNoSteps(tx)
+      const read = await readPlan(opened.value.event, tx)
+      return work(tx, { ...opened.value, read, blockers: blockersByPlace(await before(read.event, tx, read)) })
+    })
   const first = await attempt(scheduleFindings)
   return !first.ok && first.refusal.code === "change_not_ready" ? attempt(draftFindings) : first
 }

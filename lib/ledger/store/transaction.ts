@@ -23,14 +23,14 @@ const underWay = new AsyncLocalStorage<{ tx: Tx; rooms: Set<string> }>()
  */
 export async function ledgerTransaction<T, R extends Refusal>(
   work: (tx: Tx) => Promise<Outcome<T, R>>,
-  { holder, timeoutMs }: { holder?: () => Promise<R | null>; timeoutMs?: number } = {},
+  { holder }: { holder?: () => Promise<R | null> } = {},
 ): Promise<Outcome<T, R | HoldRefusal>> {
   const outer = underWay.getStore()
   if (outer) return work(outer.tx)
   let last: unknown
   for (let tries = 1; tries <= TRIES; tries += 1) {
     try {
-      return await inTransaction((tx) => settledAfter(tx, work), { timeoutMs })
+      return await inTransaction((tx) => settledAfter(tx, work))
     } catch (error) {
       last = error
       if (isDeadlock(error)) break

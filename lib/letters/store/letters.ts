@@ -231,4 +231,4 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Dat
 }
 
 export const sendLetter = (actor: Actor, ask: Ask, now: Date) =>
-  inTransaction((tx) => writeLetterNotice(tx, actor, ask, now), { timeoutMs: 60_000 })
+  inTransaction((tx) => writeLetterNotice(tx, actor, ask, now))

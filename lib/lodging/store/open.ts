@@ -24,13 +24,10 @@ export const inLodging = <T>(
   now: Date,
   work: (open: OpenLodging) => Promise<Outcome<T>>,
 ): Promise<Outcome<T>> =>
-  inTransaction<Outcome<T>>(
-    async (tx) => {
-      const locked = await lockDraft(tx, actor, eventId, "logistics")
-      return locked.ok ? work(await openLodging({ tx, actor, event: locked.value.event, now })) : locked
-    },
-    { timeoutMs: 60_000 },
-  )
+  inTransaction<Outcome<T>>(async (tx) => {
+    const locked = await lockDraft(tx, actor, eventId, "logistics")
+    return locked.ok ? work(await openLodging({ tx, actor, event: locked.value.event, now })) : locked
+  })
 
 /** The audit row of a change that is about no single person. */
 export const auditLodging = (

@@ -1,7 +1,7 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { Recent } from "@/lib/kernel/recent"
-import { LONGEST, runAside } from "@/lib/platform/aside"
+import { runAside } from "@/lib/platform/aside"
 import { asking } from "@/lib/platform/asker"
 import { db, transaction } from "@/lib/platform/db"
 import { inTurn } from "@/lib/platform/in-turn"
@@ -17,23 +17,20 @@ const UNDRAWABLE: PagePicture = { width: 0, height: 0, strips: [] }
 
 /** Draws and stores a page, unless another server has done so while this one waited for the lock. Null when its file is gone. */
 const drawOnce = (fileId: string, number: number): Promise<PagePicture | null> =>
-  transaction(
-    async (tx) => {
-      await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${fileId}), ${number}::int)`
-      const known = await tx.materialPage.findUnique({ where: { fileId_number: { fileId, number } } })
-      const file = known ? null : await tx.materialFile.findUnique({ where: { id: fileId }, select: { bytes: true } })
-      if (!file) return known
-      // Not in the name of the first reader: the others still want the page when that one has left.
-      const drawn = await asking({ user: "pages of papers", address: "" }, () => draw(file.bytes, number))
-      const picture = typeof drawn === "string" ? UNDRAWABLE : drawn
-      const isStillThere = await tx.$executeRaw`SELECT FROM "MaterialFile" WHERE id = ${fileId} FOR KEY SHARE`
-      const strips = picture.strips.map((strip) => new Uint8Array(strip))
-      if (isStillThere)
-        await tx.materialPage.create({ data: { ...picture, fileId, number, strips }, select: { number: true } })
-      return picture
-    },
-    { timeout: 2 * LONGEST },
-  )
+  transaction(async (tx) => {
+    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${fileId}), ${number}::int)`
+    const known = await tx.materialPage.findUnique({ where: { fileId_number: { fileId, number } } })
+    const file = known ? null : await tx.materialFile.findUnique({ where: { id: fileId }, select: { bytes: true } })
+    if (!file) return known
+    // Not in the name of the first reader: the others still want the page when that one has left.
+    const drawn = await asking({ user: "pages of papers", address: "" }, () => draw(file.bytes, number))
+    const picture = typeof drawn === "string" ? UNDRAWABLE : drawn
+    const isStillThere = await tx.$executeRaw`SELECT FROM "MaterialFile" WHERE id = ${fileId} FOR KEY SHARE`
+    const strips = picture.strips.map((strip) => new Uint8Array(strip))
+    if (isStillThere)
+      await tx.materialPage.create({ data: { ...picture, fileId, number, strips }, select: { number: true } })
+    return picture
+  })
 
 /** A page as it is stored. It is drawn when it is first asked for. */
 export const storedPage = async (fileId: string, number: number): Promise<PagePicture | null> =>

@@ -32,20 +32,17 @@ export const atMinutes = <T>(
   may: May,
   work: (desk: AtMinutes) => Promise<Outcome<T>>,
 ) =>
-  inTransaction<Outcome<T>>(
-    async (tx) => {
-      const seen = await minutesAccess(actor, meetingId, tx)
-      if (!seen) return refuse({ code: "no_such_meeting" })
-      const access = await lockForDay(tx, actor, seen.event.id, may)
-      if (!access.ok) return access
-      const desk = await minutesDesk(tx, access.value, meetingId, now)
-      if (!desk) return refuse({ code: "no_such_meeting" })
-      const audit: AtMinutes["audit"] = (action, change) =>
-        writeAudit(tx, actor, { ...minutesRecord(action, desk.meeting), ...change })
-      return work({ ...desk, tx, audit })
-    },
-    { timeoutMs: 60_000 },
-  )
+  inTransaction<Outcome<T>>(async (tx) => {
+    const seen = await minutesAccess(actor, meetingId, tx)
+    if (!seen) return refuse({ code: "no_such_meeting" })
+    const access = await lockForDay(tx, actor, seen.event.id, may)
+    if (!access.ok) return access
+    const desk = await minutesDesk(tx, access.value, meetingId, now)
+    if (!desk) return refuse({ code: "no_such_meeting" })
+    const audit: AtMinutes["audit"] = (action, change) =>
+      writeAudit(tx, actor, { ...minutesRecord(action, desk.meeting), ...change })
+    return work({ ...desk, tx, audit })
+  })
 
 /** The same for minutes that have been begun. Refuses no_such_minutes too. */
 export const inMinutes = <T>(

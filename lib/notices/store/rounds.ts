@@ -72,15 +72,12 @@ export async function dryRun(
   name: string,
 ): Promise<Outcome<DryRun>> {
   let seen: DryRun | undefined
-  const undone = await inTransaction<Outcome<never>>(
-    async (tx) => {
-      const sent = await send(tx)
-      if (!sent.ok) return sent
-      seen = { ...(await roundSummary(tx, noticeRound(sent.value.noticeId), name)), people: sent.value.recipients }
-      return refuse({ code: "changed_meanwhile" })
-    },
-    { timeoutMs: 120_000 },
-  )
+  const undone = await inTransaction<Outcome<never>>(async (tx) => {
+    const sent = await send(tx)
+    if (!sent.ok) return sent
+    seen = { ...(await roundSummary(tx, noticeRound(sent.value.noticeId), name)), people: sent.value.recipients }
+    return refuse({ code: "changed_meanwhile" })
+  })
   return seen ? accept(seen) : undone
 }
 

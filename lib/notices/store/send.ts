@@ -15,7 +15,7 @@ export type SendRefusal = NoticeRefusal | { readonly code: "nobody_chosen" } | {
 
 /** Sends a notice to its current audience. Writes notice, copies and mails in one transaction. */
 export const sendNotice = (actor: Actor, input: NoticeInput, now: Date): Promise<Outcome<SentNotice, SendRefusal>> =>
-  inTransaction((tx) => writeNotice(tx, actor, input, now), { timeoutMs: 60_000 })
+  inTransaction((tx) => writeNotice(tx, actor, input, now))
 
 /** `sendNotice` in the caller's transaction. `gist`: what a short text says in the place of the body. `letterId`: whose PDF the mails carry. */
 export async function writeNotice(

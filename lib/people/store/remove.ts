@@ -16,7 +16,7 @@ import { keepListed } from "./keep"
  * no_such_event, not_allowed, no_such_person, person_in_register.
  */
 export const deleteParticipants = (actor: Actor, ask: { eventId: string; ids: string[] }) =>
-  inTransaction((tx) => removeParticipants(tx, actor, ask), { timeoutMs: 60_000 })
+  inTransaction((tx) => removeParticipants(tx, actor, ask))
 
 /** deleteParticipants as part of a larger change, in the caller's transaction. */
 export async function removeParticipants(

@@ -4,9 +4,10 @@ import path from "node:path"
 import { runInNewContext } from "node:vm"
 import type { WrappedPdfiumModule } from "@embedpdf/pdfium"
 import { standInFontFile } from "../fonts"
+import { HANGS_AFTER } from "../hangs"
 import { productRoot } from "../root"
 
-/** What one piece of work on a PDF may take. */
+/** What one piece of work on a PDF may take. The seconds are those of the processor. */
 export const PDF_WORK = { seconds: 20, memoryMb: 384 } as const
 
 /** PDFium, with its memory. That moves when it grows, so it is asked for anew each time. */
@@ -97,6 +98,24 @@ export async function withPdf<T extends object>(
   bytes: Uint8Array,
   work: (engine: Engine, document: number) => T | PdfFault,
 ): Promise<T | PdfFault> {
+  const limit = PDF_WORK.seconds * 1000
+  // Only a time on the clock can interrupt the work. If a busy machine has given it little of that time, it begins again with more.
+  for (let timeout = limit; ; ) {
+    const before = process.cpuUsage()
+    const result = await withPdfWithin(timeout, bytes, work)
+    if (result !== "late") return result
+    const { user, system } = process.cpuUsage(before)
+    const shareOfLimit = (user + system) / 1000 / limit
+    if (shareOfLimit > 0.75 || timeout === HANGS_AFTER) return "too_heavy"
+    timeout = Math.min(Math.ceil(timeout / shareOfLimit), HANGS_AFTER)
+  }
+}
+
+async function withPdfWithin<T extends object>(
+  timeout: number,
+  bytes: Uint8Array,
+  work: (engine: Engine, document: number) => T | PdfFault,
+): Promise<T | PdfFault | "late"> {
   const engine = await startEngine()
   const run = (): T | PdfFault => {
     engine.FPDF_InitLibrary()
@@ -109,10 +128,10 @@ export async function withPdf<T extends object>(
   }
   try {
     // Only a script's time limit can interrupt WebAssembly.
-    return runInNewContext("run()", { run }, { timeout: PDF_WORK.seconds * 1000 })
+    return runInNewContext("run()", { run }, { timeout })
   } catch (error) {
-    const isLate = Reflect.get(Object(error), "code") === "ERR_SCRIPT_EXECUTION_TIMEOUT"
-    if (isLate || error instanceof RangeError || error instanceof WebAssembly.RuntimeError) return "too_heavy"
+    if (Reflect.get(Object(error), "code") === "ERR_SCRIPT_EXECUTION_TIMEOUT") return "late"
+    if (error instanceof RangeError || error instanceof WebAssembly.RuntimeError) return "too_heavy"
     throw error
   }
 }

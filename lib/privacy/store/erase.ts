@@ -20,8 +20,6 @@ import { eraseFromRecords } from "./erase-records"
 
 type Places = WholePerson["participations"]
 
-/** Milliseconds that one erasure may take. */
-const LONGEST = 120_000
 /** A shorter phone number or address says nothing in a text. */
 const SHORTEST_DETAIL = 6
 
@@ -31,59 +29,48 @@ const SHORTEST_DETAIL = 6
  * prints that are outside and have to be destroyed by hand. An account of the person stays, and so do archives. Refusals: see wholePersonFor.
  */
 export const erasePerson = (actor: Actor, ask: PersonAsk): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
-  inTransaction<Outcome<ErasedPerson, PersonRefusal>>(
-    async (tx) => {
-      const place = await tx.participation.findUnique({ where: { id: ask.participationId } })
-      if (place) await lockEvents(tx, await placesOf(tx, place.personId))
-      const found = await wholePersonFor(actor, ask, tx)
-      return found.ok ? accept(await erase(tx, actor, ask, found.value)) : found
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<ErasedPerson, PersonRefusal>>(async (tx) => {
+    const place = await tx.participation.findUnique({ where: { id: ask.participationId } })
+    if (place) await lockEvents(tx, await placesOf(tx, place.personId))
+    const found = await wholePersonFor(actor, ask, tx)
+    return found.ok ? accept(await erase(tx, actor, ask, found.value)) : found
+  })
 
 /** The same from the directory, for somebody who is on no event's list. Refusals: no_such_person, not_allowed, person_on_lists. */
 export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }): Promise<Outcome<null>> =>
-  inTransaction<Outcome<null>>(
-    async (tx) => {
-      await tx.$queryRaw`SELECT 1 FROM "Person" WHERE id = ${personId} FOR UPDATE`
-      const person = await personFor(actor, personId, tx)
-      if (!person) return refuse({ code: "no_such_person" })
-      if (!(await answersFor(actor, [personId], tx))) return refuse({ code: "not_allowed" })
-      const places = await placesOf(tx, personId)
-      // The office's own list has no page, and has everybody who ever got a message about a car.
-      if (places.some(({ eventId }) => eventId !== OFFICE_ID)) return refuse({ code: "person_on_lists" })
-      const participations = [...places, ...(await formerPlaces([personId], tx))]
-      await lockEvents(tx, participations)
-      await erase(
-        tx,
-        actor,
-        { eventId: null, participationId: personId },
-        { personId, name: person.name, participations },
-      )
-      return accept(null)
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<null>>(async (tx) => {
+    await tx.$queryRaw`SELECT 1 FROM "Person" WHERE id = ${personId} FOR UPDATE`
+    const person = await personFor(actor, personId, tx)
+    if (!person) return refuse({ code: "no_such_person" })
+    if (!(await answersFor(actor, [personId], tx))) return refuse({ code: "not_allowed" })
+    const places = await placesOf(tx, personId)
+    // The office's own list has no page, and has everybody who ever got a message about a car.
+    if (places.some(({ eventId }) => eventId !== OFFICE_ID)) return refuse({ code: "person_on_lists" })
+    const participations = [...places, ...(await formerPlaces([personId], tx))]
+    await lockEvents(tx, participations)
+    await erase(
+      tx,
+      actor,
+      { eventId: null, participationId: personId },
+      { personId, name: person.name, participations },
+    )
+    return accept(null)
+  })
 
 /**
  * The same for the office's rule, also for somebody on no list. `former`: places they had on lists, which published versions
  * still hold. False when the person is gone already.
  */
 export const eraseByRule = async (personId: string, former: Places): Promise<boolean> => {
-  const erased = await inTransaction(
-    async (tx) => {
-      await lockEvents(tx, [...(await placesOf(tx, personId)), ...former])
-      const [person] = await tx.$queryRaw<
-        { name: string }[]
-      >`SELECT name FROM "Person" WHERE id = ${personId} FOR UPDATE`
-      if (!person) return accept(false)
-      const participations = [...(await placesOf(tx, personId)), ...former]
-      const { eventId = null, id = personId } = participations[0] ?? {}
-      await erase(tx, THE_PROGRAM, { eventId, participationId: id }, { personId, name: person.name, participations })
-      return accept(true)
-    },
-    { timeoutMs: LONGEST },
-  )
+  const erased = await inTransaction(async (tx) => {
+    await lockEvents(tx, [...(await placesOf(tx, personId)), ...former])
+    const [person] = await tx.$queryRaw<{ name: string }[]>`SELECT name FROM "Person" WHERE id = ${personId} FOR UPDATE`
+    if (!person) return accept(false)
+    const participations = [...(await placesOf(tx, personId)), ...former]
+    const { eventId = null, id = personId } = participations[0] ?? {}
+    await erase(tx, THE_PROGRAM, { eventId, participationId: id }, { personId, name: person.name, participations })
+    return accept(true)
+  })
   return erased.value
 }
 

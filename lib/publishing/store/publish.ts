@@ -31,9 +31,6 @@ import { writeItineraries } from "./write-itineraries"
 
 export type Published = { eventId: string; number: number; affected: number; mails: number }
 
-/** Allows time for thousands of people on a slow disk. */
-export const LONG = { timeoutMs: 120_000 }
-
 /**
  * 发布: publishes a checked version exactly as it was frozen, under the next number. Writes in one transaction: the
  * version, everybody's itinerary with the changes since the last version, a notice to everybody affected (for the first
@@ -53,7 +50,7 @@ export const publishVersion = (
     if (!mayRunEvent(actor, membership)) return refuse({ code: "not_allowed" })
     const step = decideStep(version, "publish", actorId(actor))
     return step.ok ? accept(await publish(tx, actor, event, versionId, now, answerBy)) : step
-  }, LONG)
+  })
 
 /**
  * 核对无误，发布: somebody else than its author checks an urgent version and publishes it with the same press. Refuses
@@ -71,7 +68,7 @@ export const confirmUrgent = (
     return version.urgent
       ? accept(await publish(tx, actor, event, versionId, now, null))
       : refuse({ code: "not_urgent" })
-  }, LONG)
+  })
 
 /** Publishes a version that may be published, in a transaction that has locked its event. */
 export async function publish(

@@ -9,7 +9,7 @@ import type { DecideReleaseAsk, ReleaseRefusal } from "@/lib/seating/schema/rele
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import { approveSeats } from "@/lib/seating/store/release"
 import { limitedPlan } from "../rules/limited"
-import { LONG, publish } from "./publish"
+import { publish } from "./publish"
 import { writeVersion } from "./write-version"
 
 /** `version`: its number; null when the event, or this meeting, has not been published yet. */
@@ -65,7 +65,7 @@ export const approveRelease = (
     const versionId = await writeVersion(tx, head, snapshot)
     const { number: published, affected } = await publish(tx, actor, event, versionId, now, null)
     return accept({ number, version: published, affected })
-  }, LONG)
+  })
 
 /** A proposal with other seats for this meeting would take the approved ones back when it is published. */
 async function withdrawOlder(tx: Tx, eventId: string, meetingId: string, approved: PlanSnapshot): Promise<void> {

@@ -19,9 +19,6 @@ import { beginWrite, type HandlingWrite } from "./open"
 export type LedgerImported = Record<"created" | "updated" | "unchanged" | "errors", number> & { year: number | null }
 type Additions = LedgerPlan["additions"]
 
-/** Milliseconds for a ledger whose every item opens a follow-up item. */
-const LONGEST = 600_000
-
 const handedParts = ({ parts }: NewItem): LedgerPart[] => parts.filter(({ handedOn }) => handedOn !== null)
 
 /** Writes the new items with their units, and returns what the ledger says of each replying unit. */
@@ -109,36 +106,33 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
  * `plannedLedger`, import_changed_meanwhile, nothing_to_import.
  */
 export const importLedger = (actor: Actor, ask: LedgerFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<LedgerImported>>(
-    async (tx) => {
-      const write = await beginWrite(tx, actor, now)
-      const planned = await plannedLedger(tx, actor, ask, now)
-      if (!planned.ok) return planned
-      const { rows, creates, additions, digest } = planned.value.plan
-      if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
-      if (creates.length + additions.length === 0) return refuse({ code: "nothing_to_import" })
-      const { ownDays } = await openBooks(tx, actor, now)
-      const made = await enterNew(write, creates)
-      await enterReplies(write, [...made.parts, ...additions], ownDays)
-      const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))
-      const touched = {
-        assignments: { some: { id: { in: [...made.ids, ...additions.map(({ assignmentId }) => assignmentId)] } } },
-      }
-      const handlings = await handlingsWhere(tx, { endedOn: "", suggestion: touched })
-      for (const handling of handlings) {
-        const followed = await followReply({ ...write, handling }, dues.get(handling.id))
-        if (!followed.ok) return followed
-      }
-      const count = (status: string): number => rows.filter((row) => row.status === status).length
-      const done = {
-        created: count("create"),
-        updated: count("update"),
-        unchanged: count("unchanged"),
-        errors: count("error"),
-      }
-      const subject = { kind: "suggestion", id: DESK_ID, title: ask.file.name }
-      await writeAudit(tx, actor, { action: "replies.import", subject, after: done })
-      return accept({ ...done, year: handlings[0]?.item.year ?? null })
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<LedgerImported>>(async (tx) => {
+    const write = await beginWrite(tx, actor, now)
+    const planned = await plannedLedger(tx, actor, ask, now)
+    if (!planned.ok) return planned
+    const { rows, creates, additions, digest } = planned.value.plan
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (creates.length + additions.length === 0) return refuse({ code: "nothing_to_import" })
+    const { ownDays } = await openBooks(tx, actor, now)
+    const made = await enterNew(write, creates)
+    await enterReplies(write, [...made.parts, ...additions], ownDays)
+    const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))
+    const touched = {
+      assignments: { some: { id: { in: [...made.ids, ...additions.map(({ assignmentId }) => assignmentId)] } } },
+    }
+    const handlings = await handlingsWhere(tx, { endedOn: "", suggestion: touched })
+    for (const handling of handlings) {
+      const followed = await followReply({ ...write, handling }, dues.get(handling.id))
+      if (!followed.ok) return followed
+    }
+    const count = (status: string): number => rows.filter((row) => row.status === status).length
+    const done = {
+      created: count("create"),
+      updated: count("update"),
+      unchanged: count("unchanged"),
+      errors: count("error"),
+    }
+    const subject = { kind: "suggestion", id: DESK_ID, title: ask.file.name }
+    await writeAudit(tx, actor, { action: "replies.import", subject, after: done })
+    return accept({ ...done, year: handlings[0]?.item.year ?? null })
+  })

@@ -37,21 +37,15 @@ export const setKeyLeader = (
     return accept(null)
   })
 
-/** Milliseconds for closing a whole year's items. */
-const LONGEST = 120_000
-
 /** Closes, as their supervisor, a year's follow-up items whose reply has been accepted. Refusals: not_allowed, and follow-up's. */
 export const closeAccepted = (actor: Actor, { year }: { year: number }, now: Date) =>
-  inTransaction<Outcome<number>>(
-    async (tx) => {
-      if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
-      await beginWrite(tx, actor, now)
-      const ids = await closableBy(tx, actor, await handlingsWhere(tx, { suggestion: { intake: { year } } }))
-      for (const id of ids) {
-        const closed = await stepIn(tx, actor, id, { kind: "close" }, now)
-        if (!closed.ok) return closed
-      }
-      return accept(ids.length)
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<number>>(async (tx) => {
+    if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
+    await beginWrite(tx, actor, now)
+    const ids = await closableBy(tx, actor, await handlingsWhere(tx, { suggestion: { intake: { year } } }))
+    for (const id of ids) {
+      const closed = await stepIn(tx, actor, id, { kind: "close" }, now)
+      if (!closed.ok) return closed
+    }
+    return accept(ids.length)
+  })

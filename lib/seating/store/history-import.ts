@@ -32,30 +32,27 @@ export const confirmHistory = (
   actor: Actor,
   ask: ConfirmHistory,
 ): Promise<Outcome<HistoryImported, HistoryImportRefusal>> =>
-  inTransaction<Outcome<HistoryImported, HistoryImportRefusal>>(
-    async (tx) => {
-      const opened = await openDraft(tx, actor, ask.eventId, "seating")
-      if (!opened.ok) return opened
-      const { settings, title } = opened.value.event
-      const planned = await plannedHistory(tx, opened.value.event, ask.file, ask.choices)
-      if (!planned.ok) return planned
-      const { plan, digest } = planned.value
-      if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
-      if (plan.write.length === 0) return refuse({ code: "nothing_to_import" })
-      const { term } = settings
-      for (const [session, seats] of bySession(plan.write)) {
-        const people = seats.map(({ personId }) => personId)
-        await tx.seatHistory.deleteMany({ where: { term, session, personId: { in: people } } })
-        await tx.seatHistory.createMany({ data: seats.map((seat) => ({ ...seat, term })) })
-      }
-      const done = { written: plan.write.length, unchanged: plan.unchanged, errors: plan.errors }
-      await writeAudit(tx, actor, {
-        eventId: ask.eventId,
-        action: "seating.import_history",
-        subject: { kind: "event", id: ask.eventId, title: ask.file.name.slice(0, 200) || title },
-        after: { term, ...done },
-      })
-      return accept(done)
-    },
-    { timeoutMs: 60_000 },
-  )
+  inTransaction<Outcome<HistoryImported, HistoryImportRefusal>>(async (tx) => {
+    const opened = await openDraft(tx, actor, ask.eventId, "seating")
+    if (!opened.ok) return opened
+    const { settings, title } = opened.value.event
+    const planned = await plannedHistory(tx, opened.value.event, ask.file, ask.choices)
+    if (!planned.ok) return planned
+    const { plan, digest } = planned.value
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (plan.write.length === 0) return refuse({ code: "nothing_to_import" })
+    const { term } = settings
+    for (const [session, seats] of bySession(plan.write)) {
+      const people = seats.map(({ personId }) => personId)
+      await tx.seatHistory.deleteMany({ where: { term, session, personId: { in: people } } })
+      await tx.seatHistory.createMany({ data: seats.map((seat) => ({ ...seat, term })) })
+    }
+    const done = { written: plan.write.length, unchanged: plan.unchanged, errors: plan.errors }
+    await writeAudit(tx, actor, {
+      eventId: ask.eventId,
+      action: "seating.import_history",
+      subject: { kind: "event", id: ask.eventId, title: ask.file.name.slice(0, 200) || title },
+      after: { term, ...done },
+    })
+    return accept(done)
+  })

@@ -11,19 +11,13 @@ import type { Item, ItemState } from "../schema/item"
 /** One write, with who makes it and when. */
 export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
 
-/** Milliseconds for a write that may hand over a thousand items. */
-const LONGEST = 110_000
-
 /** Every write of the desk runs here: in one transaction, and in turn, so that no number is given twice. Refuses not_allowed. */
 export const onDesk = <T>(actor: Actor, now: Date, work: (writing: Writing) => Promise<Outcome<T>>) =>
-  inTransaction<Outcome<T>>(
-    async (tx) => {
-      if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
-      await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('suggestions'))`
-      return work({ tx, actor, now })
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<T>>(async (tx) => {
+    if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
+    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('suggestions'))`
+    return work({ tx, actor, now })
+  })
 
 /** `onDesk` for chosen items, all of which must be in one of `states`. Refusals: no_such_suggestion, suggestion_moved_on. */
 export const onItems = <T>(

@@ -33,7 +33,7 @@ const keepRemoved = (tx: Tx, id: bigint): Promise<number> => tx.$executeRaw`
  * gone (unless asked to go on `anyway`), and whatever the change itself could be refused for.
  */
 export const turnStep = (actor: UserActor, ask: TurnStep): Promise<Outcome<Turned>> =>
-  ledgerTransaction((tx) => turnIn(tx, actor, ask), { timeoutMs: 60_000 })
+  ledgerTransaction((tx) => turnIn(tx, actor, ask))
 
 async function turnIn(tx: Tx, actor: UserActor, ask: TurnStep): Promise<Outcome<Turned>> {
   const id = BigInt(ask.stepId)

@@ -50,46 +50,43 @@ async function sayForMember(
  * is never overwritten. Refusals: not_allowed, no_such_person, and those of `decideAnswer` and `lockForDay`.
  */
 export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof repliesAsk>, now: Date) =>
-  inTransaction<Outcome<number>>(
-    async (tx) => {
-      const worker = await workerIn(tx, actor, eventId)
-      if (!worker.ok) return worker
-      const found = await answerableBy(actor, eventId, tx)
-      if (!found) return refuse({ code: "not_allowed" })
-      for (const { participationId, ...content } of lines) {
-        const member = found.members.find(({ id }) => id === participationId)
-        if (!member) return refuse({ code: "no_such_person" })
-        const sound = decideAnswer(null, content, member.category)
-        if (!sound.ok) return sound
-        const { reply } = member
-        // The same file sent again asks for nothing again, also after a refusal.
-        if (reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)) continue
-        const receipt =
-          member.presenceId === "" || member.presenceId === reply?.presenceId
-            ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
-            : null
-        if (receipt && !receipt.ok) return receipt
-        const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
-        const data = {
-          content,
-          adopted,
-          authorName: actor.name,
-          at: now,
-          presenceId: receipt?.value.presenceId ?? "",
-          yieldsToId: "",
-        }
-        await tx.unitReply.upsert({ where: { participationId }, create: { ...data, participationId }, update: data })
-        await writeAudit(tx, actor, {
-          eventId,
-          action: "receipt.update",
-          subject: { kind: "participation", id: participationId, title: member.name },
-          after: { answer: content.answer },
-        })
+  inTransaction<Outcome<number>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const found = await answerableBy(actor, eventId, tx)
+    if (!found) return refuse({ code: "not_allowed" })
+    for (const { participationId, ...content } of lines) {
+      const member = found.members.find(({ id }) => id === participationId)
+      if (!member) return refuse({ code: "no_such_person" })
+      const sound = decideAnswer(null, content, member.category)
+      if (!sound.ok) return sound
+      const { reply } = member
+      // The same file sent again asks for nothing again, also after a refusal.
+      if (reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)) continue
+      const receipt =
+        member.presenceId === "" || member.presenceId === reply?.presenceId
+          ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
+          : null
+      if (receipt && !receipt.ok) return receipt
+      const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
+      const data = {
+        content,
+        adopted,
+        authorName: actor.name,
+        at: now,
+        presenceId: receipt?.value.presenceId ?? "",
+        yieldsToId: "",
       }
-      return accept(lines.length)
-    },
-    { timeoutMs: 60_000 },
-  )
+      await tx.unitReply.upsert({ where: { participationId }, create: { ...data, participationId }, update: data })
+      await writeAudit(tx, actor, {
+        eventId,
+        action: "receipt.update",
+        subject: { kind: "participation", id: participationId, title: member.name },
+        after: { answer: content.answer },
+      })
+    }
+    return accept(lines.length)
+  })
 
 /**
  * Chooses between somebody's own answer and their unit's, or adopts what the unit says of diet, wheelchair and companions as the

@@ -65,22 +65,19 @@ export async function importRoomsFile(
   if (!(await canEditVenues(actor))) return refuse({ code: "not_allowed" })
   const file = await readFile(bytes, name, choices, sheets)
   if (!file.ok) return file
-  return ledgerTransaction<RoomsImported, Refusal>(
-    async (tx) => {
-      const opened = await openVenues(tx, actor)
-      if (!opened.ok) return opened
-      const plan = await planFor(tx, file.value)
-      const written = await writePlan(tx, actor, plan)
-      if (!written.ok) return written
-      const done = { ...written.value, problems: plan.problems.length }
-      if (done.venues + done.rooms + done.travel > 0) {
-        const subject = { kind: "venues", id: "import", title: name.slice(0, 200) }
-        await writeAudit(tx, actor, { action: "venues.import", subject, after: done })
-      }
-      return accept(done)
-    },
-    { timeoutMs: 60_000 },
-  )
+  return ledgerTransaction<RoomsImported, Refusal>(async (tx) => {
+    const opened = await openVenues(tx, actor)
+    if (!opened.ok) return opened
+    const plan = await planFor(tx, file.value)
+    const written = await writePlan(tx, actor, plan)
+    if (!written.ok) return written
+    const done = { ...written.value, problems: plan.problems.length }
+    if (done.venues + done.rooms + done.travel > 0) {
+      const subject = { kind: "venues", id: "import", title: name.slice(0, 200) }
+      await writeAudit(tx, actor, { action: "venues.import", subject, after: done })
+    }
+    return accept(done)
+  })
 }
 
 /** The rooms whose change affects the plans of events. All of these events are locked before anything is written. */

@@ -19,9 +19,6 @@ export type OpenRoll = {
   readonly today: string
 }
 
-/** Milliseconds for a write that may ask for hundreds of cars. */
-const LONGEST = 120_000
-
 export const personSubject = ({ personId, name }: Pick<Veteran, "personId" | "name">): AuditRecord["subject"] => ({
   kind: "person",
   id: personId,
@@ -38,17 +35,14 @@ export const roundSubject = ({ id, title }: Pick<Round, "id" | "title">): AuditR
  * for cars follow whatever has changed. Refuses no_such_roll, also when the actor does not keep it.
  */
 export const onRoll = <T>(actor: Actor, now: Date, work: (open: OpenRoll) => Promise<Outcome<T>>) =>
-  inTransaction<Outcome<T>>(
-    async (tx) => {
-      const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
-      const body = roll && (await lockBody(tx, actor, roll.bodyId, "keep"))
-      if (!body?.ok) return refuse({ code: "no_such_roll" })
-      const done = await work({ tx, actor, body: body.value, now, today: await officeDay(now, tx) })
-      if (done.ok) await syncRides(tx, actor, now)
-      return done
-    },
-    { timeoutMs: LONGEST },
-  )
+  inTransaction<Outcome<T>>(async (tx) => {
+    const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
+    const body = roll && (await lockBody(tx, actor, roll.bodyId, "keep"))
+    if (!body?.ok) return refuse({ code: "no_such_roll" })
+    const done = await work({ tx, actor, body: body.value, now, today: await officeDay(now, tx) })
+    if (done.ok) await syncRides(tx, actor, now)
+    return done
+  })
 
 /** `onRoll` for one person. Refuses no_such_veteran. */
 export const onVeteran = <T>(

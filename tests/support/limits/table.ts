@@ -118,7 +118,7 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "Files that start a session", rows: n`${MOST_DROPPED} files at once, each within the limits of its kind` },
     {
       input: "The PDF of a meeting's paper",
-      size: `${PAPERS.fileMb} MB, and ${PAPERS.eventMb} MB for all of an event; ${PDF_WORK.seconds} s and ${PDF_WORK.memoryMb} MB to read it or to draw a page`,
+      size: `${PAPERS.fileMb} MB, and ${PAPERS.eventMb} MB for all of an event; ${PDF_WORK.seconds} s of processor time and ${PDF_WORK.memoryMb} MB to read it or to draw a page`,
       rows: n`${PAPERS.pages} pages; ${PAPERS.papers} papers in an event, each with ${PAPERS.versions} versions and ${PAPERS.copies} copies`,
     },
     {
@@ -273,7 +273,7 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     {
       input: "Imports, documents and workbooks",
-      rate: `${WAITING} waiting for a user; each is ended after ${LONGEST_ASIDE / 1000} s`,
+      rate: `${WAITING} waiting for a user; each is ended after ${LONGEST_ASIDE / 1000} s of processor time`,
     },
     {
       input: "A table that a page saves as a workbook",
