@@ -5,7 +5,13 @@ import { join } from "node:path"
 import { build } from "esbuild"
 import { COMPILED, MANIFEST, root, stampOf } from "./load.mjs"
 
-const ENTRIES = ["lib/cli/main", "lib/cli/arrange/worker", "lib/platform/aside/tasks", "lib/platform/asker"]
+const ENTRIES = [
+  "lib/cli/main",
+  "lib/cli/arrange/worker",
+  "lib/platform/aside/tasks",
+  "lib/platform/asker",
+  "lib/platform/clock",
+]
 
 /** A command that scripts call often. It gets one file: as a hundred shared pieces it takes a tenth of a second longer to start. */
 const IN_ONE_FILE = "lib/cli/check"
@@ -13,12 +19,14 @@ const IN_ONE_FILE = "lib/cli/check"
 /** Packages of many small modules, which Node would read one by one. All others are loaded from node_modules. */
 const INLINED = /^(?:zod|date-fns|@date-fns\/|next-intl|use-intl|intl-messageformat|icu-minify|pinyin-pro|@formatjs\/)/
 
-/** The modules that are named in a call of `runAside`. */
+/** The modules that are named in a call of `runAside` or `runApart`. */
 function modulesRunAside() {
   return ["app", "lib"]
     .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file)))
     .filter((file) => /\.tsx?$/.test(file))
-    .flatMap((file) => [...readFileSync(join(root, file), "utf8").matchAll(/runAside\(\s*"([^"]+)"/g)])
+    .flatMap((file) => [
+      ...readFileSync(join(root, file), "utf8").matchAll(/run(?:Aside|Apart(?:<[^(]*>)?)\(\s*"([^"]+)"/g),
+    ])
     .map(([, module]) => module)
 }
 

@@ -16,8 +16,9 @@ if (!loader) {
   )
   process.exit(1)
 }
-const { moduleLoader } = await import(loader.href)
+const { compileFirst, moduleLoader } = await import(loader.href)
 const argv = process.argv.slice(2)
-const load = await moduleLoader({ fromSources: ["dev", "demo", "bench", "drill"].includes(argv[0]) })
+if (argv[0] === "demo") compileFirst()
+const load = await moduleLoader({ fromSources: ["dev", "bench", "drill"].includes(argv[0]) })
 const { main } = await load("lib/cli/main")
 process.exitCode = await main(argv)

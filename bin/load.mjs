@@ -1,6 +1,7 @@
 // Loads modules of lib/ into plain Node: compiled while that is up to date, otherwise from the sources, which takes a second longer
 // (docs/design/server.md).
 
+import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
@@ -21,6 +22,14 @@ function isCompiled() {
   if (!existsSync(MANIFEST)) return false
   const { sources, stamp } = JSON.parse(readFileSync(MANIFEST, "utf8"))
   return stampOf(sources) === stamp
+}
+
+/** Compiles the sources unless that is done. A process that then runs for long need not keep a compiler in its memory. */
+export function compileFirst() {
+  if (!hasSources || isCompiled()) return
+  console.log("正在生成代码 Generating code")
+  const { status } = spawnSync(process.execPath, [join(root, "bin/generate.mjs")], { cwd: root, stdio: "inherit" })
+  if (status !== 0) process.exit(status ?? 1)
 }
 
 /**

@@ -1,4 +1,5 @@
-import { spawnSync } from "node:child_process"
+import { spawn, spawnSync } from "node:child_process"
+import { once } from "node:events"
 import { existsSync, readdirSync, statSync } from "node:fs"
 import path from "node:path"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
@@ -50,22 +51,55 @@ export function isGenerated(): boolean {
   return existsSync(last) && statSync(last).mtimeMs >= Math.max(...sources)
 }
 
+const settings = (): NodeJS.ProcessEnv => ({ ...process.env, NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" })
+
 export function generate(): void {
-  if (!isGenerated())
-    runNode([at("bin/generate.mjs")], "未能生成数据库客户端。", "Generating the database client failed.")
+  if (isGenerated()) return
+  const { status } = spawnSync(process.execPath, [at("bin/generate.mjs")], {
+    cwd: productRoot(),
+    env: settings(),
+    stdio: ["ignore", "inherit", "inherit"],
+  })
+  if (status !== 0) throw new LauncherError("未能生成数据库客户端。", "Generating the database client failed.")
 }
 
-export function build(): void {
-  console.log("正在构建，约需一至两分钟… Building, this takes a minute or two…")
-  runNode(
-    [at("node_modules/next/dist/bin/next"), "build"],
-    "构建失败，原因见上。",
-    "The build failed; see the reason above.",
-  )
-}
+/** The stages of a build, by the words with which Next begins each. */
+const STAGES = [
+  ["", "编译，约需两分钟 compiling, about two minutes"],
+  ["Collecting page data", "整理页面 collecting pages"],
+  ["Finalizing page optimization", "收尾 finishing"],
+] as const
+/** How often a stage says that it is still running (milliseconds). */
+const SIGN_OF_LIFE = 20_000
 
-function runNode(args: string[], zh: string, en: string): void {
-  const env = { ...process.env, NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" } as NodeJS.ProcessEnv
-  const done = spawnSync(process.execPath, args, { cwd: productRoot(), env, stdio: ["ignore", "inherit", "inherit"] })
-  if (done.status !== 0) throw new LauncherError(zh, en)
+/** Builds the server, and says how far it is. What Next prints is shown only when it fails. */
+export async function build(signal?: AbortSignal): Promise<void> {
+  const began = Date.now()
+  let output = ""
+  let stage = 0
+  const tell = (): void => {
+    const seconds = Math.round((Date.now() - began) / 1000)
+    console.log(`正在构建 Building: ${stage + 1}/${STAGES.length} ${STAGES[stage]?.[1]} (${seconds} s)`)
+  }
+  const hear = (piece: Buffer): void => {
+    output += piece.toString()
+    const reached = STAGES.findLastIndex(([words]) => output.includes(words))
+    if (reached === stage) return
+    stage = reached
+    tell()
+  }
+  tell()
+  const timer = setInterval(tell, SIGN_OF_LIFE)
+  const child = spawn(process.execPath, [at("node_modules/next/dist/bin/next"), "build"], {
+    cwd: productRoot(),
+    env: settings(),
+    stdio: ["ignore", "pipe", "pipe"],
+    signal,
+  })
+  child.stdout.on("data", hear)
+  child.stderr.on("data", hear)
+  const [status] = await once(child, "close").finally(() => clearInterval(timer))
+  if (status === 0) return
+  console.error(output)
+  throw new LauncherError("构建失败，原因见上。", "The build failed; see the reason above.")
 }

@@ -1,5 +1,6 @@
 import path from "node:path"
 import { productRoot } from "@/lib/platform/root"
+import { runApart } from "./apart"
 import { build, generate, isStale } from "./build"
 import type { DemoAccess } from "./demo-data"
 import { launch } from "./launch"
@@ -20,22 +21,22 @@ export async function run(argv: string[]): Promise<number> {
   // The sample has its own data directory and never uses a real database.
   delete process.env.DATABASE_URL
   generate()
-  if (isStale()) build()
   const address = publicAddress(asked)
   return launch({
     ...asked,
     mode: "start",
-    prepare: async (databaseUrl) => {
-      process.env.DATABASE_URL = databaseUrl
+    prepare: async (databaseUrl, stopped) => {
       process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)
       process.env.HUIWU_URL = address
-      const { loadLivingDemo } = await import("./demo/living")
-      const { closeDb } = await import("@/lib/platform/db")
-      try {
-        return welcome(await loadLivingDemo(), address)
-      } finally {
-        await closeDb()
-      }
+      // Neither keeps two processors busy, so they run side by side. When one fails, the other is ended.
+      const over = new AbortController()
+      const end = (): void => over.abort()
+      stopped.addEventListener("abort", end)
+      const [access] = await Promise.all([
+        runApart<DemoAccess>("lib/cli/demo/load", "loadOffice", [databaseUrl, asked.data], over.signal),
+        isStale() && build(over.signal),
+      ]).finally(end)
+      return welcome(access, address)
     },
   })
 }

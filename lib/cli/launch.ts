@@ -1,8 +1,10 @@
+import { once } from "node:events"
 import { migrate } from "@/lib/platform/migrate"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
+import { knownMigrations } from "@/lib/platform/schema-version"
+import { runApart } from "./apart"
 import { automaticBackups } from "./backup-automatic"
 import { keyFingerprint } from "./backup-key"
-import { claimLink } from "./claim-link"
 import { openDatabase } from "./database"
 import { keepServing } from "./keep-serving"
 import { howToReach } from "./listen"
@@ -14,9 +16,9 @@ export type Launch = Options & {
   readonly extra?: Readonly<Record<string, string>>
   /**
    * Runs after the migrations and before the web server, e.g. to load the sample. The result is printed when everything
-   * is ready.
+   * is ready. `stopped` is aborted when the operator does not want to wait.
    */
-  readonly prepare?: (databaseUrl: string) => Promise<string>
+  readonly prepare?: (databaseUrl: string, stopped: AbortSignal) => Promise<string>
 }
 
 /**
@@ -24,15 +26,9 @@ export type Launch = Options & {
  * SIGINT, and returns when everything has ended.
  */
 export async function launch(ask: Launch): Promise<number> {
-  let asked = false
-  let wake = (): void => undefined
-  const signalled = new Promise<void>((resolve) => {
-    wake = resolve
-  })
-  const onSignal = (): void => {
-    asked = true
-    wake()
-  }
+  const stopped = new AbortController()
+  const signalled = once(stopped.signal, "abort").then(() => undefined)
+  const onSignal = (): void => stopped.abort()
   process.on("SIGTERM", onSignal)
   process.on("SIGINT", onSignal)
 
@@ -45,10 +41,14 @@ export async function launch(ask: Launch): Promise<number> {
     const backups = isReal ? automaticBackups(ask, database.url) : null
     const extra = { HUIWU_KEY_FINGERPRINT: (isReal && keyFingerprint(ask)) || "", ...ask.extra }
     const { applied } = await migrate(database.url, undefined, backups?.beforeUpgrade)
-    if (applied.length > 0) console.log(`数据库已升级 Database upgraded: ${applied.join(", ")}`)
+    if (applied[0] === knownMigrations()[0]) console.log(`数据库已建立 Database created: ${applied.at(-1)}`)
+    else if (applied.length > 0) console.log(`数据库已升级 Database upgraded: ${applied.join(", ")}`)
+    const prepared = await ask.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
+      if (!stopped.signal.aborted) throw error
+    })
+    if (stopped.signal.aborted) return 0
     await grantToProgram(database.url, database.programUrl)
-    const prepared = await ask.prepare?.(database.url)
-    if (asked) return 0
+    console.log("正在启动网站 Starting the web server")
     const address = publicAddress(ask)
     await keepServing({
       start: () => serve({ ...ask, extra, databaseUrl: database.programUrl }),
@@ -62,7 +62,9 @@ export async function launch(ask: Launch): Promise<number> {
         console.log(`停止 To stop: Ctrl-C, kill ${process.pid}`)
         if (prepared) console.log(prepared)
         console.log(`\n${howToReach(ask)}`)
-        const link = await claimLink(database.url, address)
+        const link = ask.prepare
+          ? null
+          : await runApart<string | null>("lib/cli/claim-link", "claimLink", [database.url, address])
         if (link)
           console.log(
             `\n尚无账号。请在 24 小时内打开此链接，启用管理员账号：\nThere are no accounts yet. Open this link within 24 hours to make the administrator's:\n\n  ${link}\n`,

@@ -90,7 +90,7 @@ export async function run(argv: string[]): Promise<number> {
   )
   if (wanted.some((one) => "built" in one) && (values["as-built"] ? !isBuilt() : isStale())) {
     generate()
-    build()
+    await build()
   }
   const judged: Judged[] = []
   const broken: string[] = []

@@ -68,12 +68,14 @@ const DAYS_TO_SESSION = 35
  * Loads a whole office through the product's own stores, with dates counted from today. Nothing is sent: no channel is
  * switched on, and nobody has a mail address. A database that holds the sample session is left as it is.
  */
-export async function loadLivingDemo(): Promise<DemoAccess> {
+export async function loadLivingDemo(onProgress?: (done: number, all: number) => void): Promise<DemoAccess> {
   const users = await demoUsers()
   const known = await db().event.findFirst({ where: { title: DEMO_TITLE } })
   if (known) return demoAccess(users, known.id)
   const today = dayOf(clock.now(), DEFAULT_ZONE)
   const firstDay = sessionStart(dayAfter(today, DAYS_TO_SESSION), 1)
+  const all = PARTS.length + 1
+  onProgress?.(0, all)
   const { id: eventId } = await loadSession(users, firstDay)
   const access = await demoAccess(users, eventId)
   const office: DemoOffice = {
@@ -85,7 +87,11 @@ export async function loadLivingDemo(): Promise<DemoAccess> {
     clerk: must("clerk", users.get("CLERK")),
     session: { eventId, firstDay },
   }
-  for (const part of PARTS) await part(office)
+  for (const [at, part] of PARTS.entries()) {
+    if (at % 5 === 0) onProgress?.(at + 1, all)
+    await part(office)
+  }
+  onProgress?.(all, all)
   // Whoever tries the demo takes back what they have done, not how it was made.
   await db().step.deleteMany()
   return access
