@@ -83,6 +83,8 @@ export default defineConfig({
           // A poll waits for the server as long as a locator does.
           expect: { poll: { timeout: 60_000 } },
           sequence: { groupOrder: 2 },
+          // A worker keeps its web server and its browser for the next file.
+          isolate: false,
           maxWorkers: 2,
         },
       },

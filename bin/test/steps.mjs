@@ -4,7 +4,12 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync } from "node:fs"
 
 const failures = []
 const skipped = []
+/** Seconds, by the title of a step and by the name of a test file. */
+const steps = {}
+const files = {}
 let passed = 0
+
+const secondsSince = (began) => (performance.now() - began) / 1000
 
 const settings = (env) => ({ ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...env })
 
@@ -22,32 +27,36 @@ export const hasFailed = () => failures.length > 0
 export function beside(title, args, env) {
   const log = `test-results/${title.replaceAll(" ", "-")}.log`
   const output = openSync(log, "w")
-  const began = Date.now()
+  const began = performance.now()
   const end = ended(spawn(process.execPath, args, { stdio: ["ignore", output, output], env: settings(env) })).then(
-    (ok) => ({ ok, seconds: Math.round((Date.now() - began) / 1000) }),
+    (ok) => ({ ok, seconds: secondsSince(began) }),
   )
   closeSync(output)
   return async () => {
     const { ok, seconds } = await end
-    process.stdout.write(`\n── ${title} (${seconds} s)\n${readFileSync(log, "utf8")}`)
+    steps[title] = seconds
+    process.stdout.write(`\n── ${title}\n${readFileSync(log, "utf8")}`)
     if (!ok) fail(title)
     return ok
   }
 }
 
 /** Runs test files of one project; what failed and what was skipped is told at the end. */
-export async function vitest(project, files, more = {}) {
-  if (files.length === 0) return
+export async function vitest(project, asked, more = {}) {
+  if (asked.length === 0) return
   process.stdout.write(`\n── vitest: ${project}\n`)
   const report = `test-results/${project}.json`
   rmSync(report, { force: true })
   const reporters = ["--reporter=default", "--reporter=./tests/support/outcome-reporter.ts"]
-  const args = ["node_modules/vitest/vitest.mjs", "run", "--project", project, ...reporters, ...files]
+  const args = ["node_modules/vitest/vitest.mjs", "run", "--project", project, ...reporters, ...asked]
   const env = settings({ ...more, NODE_ENV: "test", HUIWU_TEST_OUTCOME: report })
+  const began = performance.now()
   const ok = await ended(spawn(process.execPath, args, { stdio: "inherit", env }))
+  steps[project] = secondsSince(began)
   const outcome = existsSync(report)
     ? JSON.parse(readFileSync(report, "utf8"))
     : { passed: 0, skipped: [], failures: [] }
+  Object.assign(files, outcome.seconds)
   passed += outcome.passed
   skipped.push(...outcome.skipped)
   for (const { title, message } of outcome.failures) fail(`${title}\n    ${message}`)
@@ -55,8 +64,23 @@ export async function vitest(project, files, more = {}) {
   if (!ok && outcome.failures.length === 0) fail(`vitest: ${project}`)
 }
 
-/** Prints the count and ends the process. */
+function printTimes(heading, times) {
+  if (times.length > 0) process.stdout.write(`\n── ${heading}\n`)
+  for (const [name, seconds] of times) process.stdout.write(`${seconds.toFixed(0).padStart(6)} s  ${name}\n`)
+}
+
+/** Prints the times and the count, and ends the process. */
 export function finish() {
+  printTimes(
+    "最慢的文件 slowest files",
+    Object.entries(files)
+      .sort(([, a], [, b]) => b - a)
+      .slice(0, 10),
+  )
+  printTimes("各步骤用时（部分同时进行） steps, of which some run side by side", [
+    ...Object.entries(steps),
+    ["in all", secondsSince(0)],
+  ])
   process.stdout.write("\n")
   for (const title of skipped) process.stdout.write(`○ 跳过 skipped: ${title}\n`)
   for (const title of failures) process.stdout.write(`✗ ${title}\n`)

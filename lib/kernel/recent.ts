@@ -1,18 +1,24 @@
 import { isSame } from "./same"
 
-/** A map that keeps the `size` entries used last. */
+/** Tests that give a running server another database raise this number. Whatever was kept before is then forgotten. */
+const shared = globalThis as typeof globalThis & { huiwuDatabaseSwaps?: number }
+
+/** A map that keeps the `size` entries used last. Whatever a process keeps of the database is kept in one of these. */
 export class Recent<V> {
   readonly #entries = new Map<string, V>()
+  #swaps = shared.huiwuDatabaseSwaps
 
   constructor(private readonly size: number) {}
 
   get(key: string): V | undefined {
+    this.#forgetOtherDatabase()
     const value = this.#entries.get(key)
     return value === undefined ? undefined : this.set(key, value)
   }
 
   /** Returns the value, so that `get(key) ?? set(key, make())` makes it once. */
   set(key: string, value: V): V {
+    this.#forgetOtherDatabase()
     this.#entries.delete(key)
     this.#entries.set(key, value)
     if (this.#entries.size > this.size) {
@@ -24,6 +30,11 @@ export class Recent<V> {
 
   delete(key: string): void {
     this.#entries.delete(key)
+  }
+
+  #forgetOtherDatabase(): void {
+    if (this.#swaps !== shared.huiwuDatabaseSwaps) this.#entries.clear()
+    this.#swaps = shared.huiwuDatabaseSwaps
   }
 }
 

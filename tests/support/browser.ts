@@ -3,8 +3,7 @@ import { createRequire } from "node:module"
 import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll, expect } from "vitest"
 import { requiredBrowser } from "./chromium"
-import type { TestDatabase } from "./clone-database"
-import { product, startProduct } from "./product"
+import { type ProductWanted, product, startProduct } from "./product"
 
 export const DESK = { width: 1440, height: 900 }
 export const PHONE = { width: 390, height: 844 }
@@ -20,25 +19,20 @@ export const expectPageConsole = (pattern: RegExp): void => {
 }
 
 /**
- * A browser for this test file, and the built product with a sample session of the file's own: call once at its top. A page
- * that complains on its console fails the test. `database` makes one that holds the sample; by default a clone.
- * `clock`: the instant at which the server begins, in place of some weeks before the session.
+ * A browser, and the built product with a sample session of the file's own: call once at its top. A page that complains on its
+ * console fails the test. `launch` starts another browser than the one that the files of a worker share.
  */
-export function useBrowser(
-  launch: () => Promise<Browser> = requiredBrowser,
-  database?: () => Promise<TestDatabase>,
-  clock?: string,
-): void {
+export function useBrowser({ launch, ...wanted }: ProductWanted & { launch?: () => Promise<Browser> } = {}): void {
   let stopProduct: (() => Promise<void>) | undefined
   beforeAll(async () => {
-    relaunch = launch
-    stopProduct = await startProduct(database, clock)
-    browser = await launch()
+    if (launch) await browser?.close()
+    relaunch = launch ?? requiredBrowser
+    stopProduct = await startProduct(wanted)
   })
   afterEach(async ({ task }) => {
     if (task.result?.state === "fail") await keepPictures(task.id)
     // An old one in a single process does not outlive its first context.
-    if (relaunch !== requiredBrowser) await browser?.close()
+    if (launch) await browser?.close()
     else for (const context of browser?.contexts() ?? []) await context.close()
     const unexpected = complaints.filter((line) => !allowed.some((pattern) => pattern.test(line)))
     complaints = []
@@ -46,7 +40,7 @@ export function useBrowser(
     expect(unexpected, "unexpected complaints of the page").toEqual([])
   })
   afterAll(async () => {
-    await browser?.close()
+    if (launch) await browser?.close()
     await stopProduct?.()
   })
 }
@@ -59,8 +53,7 @@ async function keepPictures(test: string): Promise<void> {
 
 /** A page in a context of its own (no cookies), addresses relative to the running server; 1440×900, Chinese by default. */
 export async function openPage(options: BrowserContextOptions = {}): Promise<Page> {
-  if (!browser) throw new Error("call useBrowser() at the top of the file")
-  if (!browser.isConnected()) browser = await relaunch()
+  if (!browser?.isConnected()) browser = await relaunch()
   const context = await browser.newContext({
     baseURL: product().baseUrl,
     viewport: DESK,

@@ -16,6 +16,23 @@ export const asOwner = (sql: string): Promise<Record<string, unknown>[]> => {
 }
 
 /**
+ * Deletes all rows of these tables and of every table that refers to them; without names, of all tables. TRUNCATE would make new
+ * files for each table and index, which takes many times as long. A replica runs no triggers.
+ */
+export const emptyTables = (...names: string[]): Promise<unknown> =>
+  asOwner(`
+    SET session_replication_role = replica;
+    DO $$ DECLARE one regclass; BEGIN
+      FOR one IN WITH RECURSIVE emptied AS (
+        SELECT oid FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace
+          AND ${names.length > 0 ? `oid IN (${names.map((name) => `'"${name}"'::regclass`)})` : "relname NOT LIKE '\\_%'"}
+        UNION SELECT conrelid FROM pg_constraint JOIN emptied ON confrelid = emptied.oid
+      ) SELECT oid FROM emptied WHERE pg_relation_size(oid) > 0 LOOP
+        EXECUTE format('DELETE FROM %s', one);
+      END LOOP;
+    END $$`)
+
+/**
  * A migrated, empty database for this test file: call it at the top of the file (it registers beforeAll and afterAll).
  * Sets DATABASE_URL, with the rights the program has when it serves, so that queries and stores use it; drops it afterwards.
  * Fails when the tests have written an audit field that the log's page would not show.

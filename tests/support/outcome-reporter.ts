@@ -4,8 +4,8 @@ import type { Reporter, SerializedError, TestModule, TestSuite } from "vitest/no
 
 type Fault = { readonly title: string; readonly message: string }
 
-/** What `npm test` reads of a run: how many tests passed, which were skipped, and each failure with the first line of its reason. */
-export type RunOutcome = { passed: number; skipped: string[]; failures: Fault[] }
+/** What `npm test` reads of a run: how many tests passed, which were skipped, each failure with the first line of its reason, and how long each file took. */
+export type RunOutcome = { passed: number; skipped: string[]; failures: Fault[]; seconds: Record<string, number> }
 
 const firstLine = (error: { message?: string } | undefined): string =>
   (error?.message ?? "").split("\n").find((line) => line.trim() !== "") ?? "no message"
@@ -13,11 +13,13 @@ const firstLine = (error: { message?: string } | undefined): string =>
 /** Writes the outcome of a run to the file `HUIWU_TEST_OUTCOME`. */
 export default class OutcomeReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    const outcome: RunOutcome = { passed: 0, skipped: [], failures: [] }
+    const outcome: RunOutcome = { passed: 0, skipped: [], failures: [], seconds: {} }
     const fail = (title: string, error: { message?: string } | undefined) =>
       outcome.failures.push({ title, message: firstLine(error) })
     for (const module of modules) {
       const file = module.relativeModuleId
+      const { collectDuration, setupDuration, duration } = module.diagnostic()
+      outcome.seconds[file] = (collectDuration + setupDuration + duration) / 1000
       // A file that could not be loaded, or a hook that failed.
       const groups: (TestModule | TestSuite)[] = [module, ...module.children.allSuites()]
       for (const group of groups)

@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, rmSync } from "node:fs"
+import { chmodSync, existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { Client } from "pg"
@@ -18,6 +18,14 @@ declare module "vitest" {
 /** A server that is thrown away after the run: nothing has to survive a crash of the machine, so nothing waits for the disk. */
 const SETTINGS = { max_connections: "300", fsync: "off", full_page_writes: "off" }
 
+const IN_MEMORY = "/dev/shm"
+
+/** Each clone is a thousand new files. They are made in memory where that has four gigabytes to spare. */
+function scratch(): string {
+  const room = existsSync(IN_MEMORY) ? statfsSync(IN_MEMORY) : undefined
+  return room && room.bavail * room.bsize > 4e9 ? IN_MEMORY : tmpdir()
+}
+
 /**
  * Starts a run's own database server with one database, which `prepare` fills; every test file gets a clone of it
  * (database.ts). Returns what stops the server and removes its data.
@@ -26,7 +34,7 @@ export async function startTestServer(
   project: TestProject,
   prepare: (databaseUrl: string) => Promise<void>,
 ): Promise<() => Promise<void>> {
-  const data = mkdtempSync(path.join(tmpdir(), "huiwu-test-"))
+  const data = mkdtempSync(path.join(scratch(), "huiwu-test-"))
   // The server's own user has to pass through when the tests run as root.
   chmodSync(data, 0o711)
   const server = await startEmbedded(data, { settings: SETTINGS })

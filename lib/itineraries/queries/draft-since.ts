@@ -1,4 +1,5 @@
 import type { EventHead } from "@/lib/events/schema"
+import { Recent } from "@/lib/kernel/recent"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { diffSnapshots } from "../rules/diff"
@@ -12,7 +13,7 @@ const NOTHING: Since = { people: 0, changes: 0 }
 /** How many answers are kept, and for how long (milliseconds): the names of rooms belong to no event's revision. */
 const KEPT = 8
 const FRESH = 60_000
-const kept = new Map<string, { at: number; since: Promise<Since> }>()
+const kept = new Recent<{ at: number; since: Promise<Since> }>(KEPT)
 
 async function compared(event: EventHead, versionId: string): Promise<Since> {
   const before = await frozenPlan(db(), event.id, versionId)
@@ -32,9 +33,7 @@ export function draftSince(event: EventHead, version: Pick<VersionHead, "id" | "
   const known = kept.get(key)
   if (known && now - known.at < FRESH) return known.since
   const since = compared(event, version.id)
-  kept.delete(key)
   kept.set(key, { at: now, since })
-  for (const oldest of kept.keys()) if (kept.size > KEPT) kept.delete(oldest)
   since.catch(() => kept.delete(key))
   return since
 }

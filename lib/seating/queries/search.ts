@@ -1,3 +1,4 @@
+import { Recent } from "@/lib/kernel/recent"
 import type { SearchHit, SearchQuestion } from "@/lib/nouns/schema/search"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -11,15 +12,12 @@ export const order = 10
 
 const MOST = 5
 const KEPT = 20
-const known = new Map<string, readonly Seat[]>()
+const known = new Recent<readonly Seat[]>(KEPT)
 
 /** The seats of a hall, cached per saved state. */
 function seatsOf(hall: { id: string; updatedAt: Date; description: unknown }): readonly Seat[] {
   const key = `${hall.id} ${hall.updatedAt.getTime()}`
-  const seats = known.get(key) ?? hallGeometry(storedHall(hall.description)).seats
-  if (known.size >= KEPT) known.clear()
-  known.set(key, seats)
-  return seats
+  return known.get(key) ?? known.set(key, hallGeometry(storedHall(hall.description)).seats)
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core"
-import { afterAll, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { axe, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 import { freePort } from "@/tests/support/free-port"
 import { startIdentityProvider } from "@/tests/support/identity-provider"
@@ -14,12 +14,8 @@ const settings = {
   HUIWU_OIDC_ALGORITHM: "ES256",
   HUIWU_OIDC_NAME: "政务通",
 }
-Object.assign(process.env, settings)
-afterAll(() => {
-  for (const name of Object.keys(settings)) delete process.env[name]
-})
 
-useBrowser()
+useBrowser({ settings: () => settings })
 
 /** Says at the provider who it is, and agrees that the product may know. */
 async function signInAt(page: Page, name: string): Promise<void> {

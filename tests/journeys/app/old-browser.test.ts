@@ -7,7 +7,7 @@ import { pairingCode, sampleOpening } from "../steps/check-in"
 import { sample } from "../steps/database"
 import { fitsWidth, passwordOf } from "../steps/sign-in"
 
-useBrowser(oldBrowser)
+useBrowser({ launch: oldBrowser })
 
 const SIZE = { viewport: { width: 1280, height: 800 } }
 

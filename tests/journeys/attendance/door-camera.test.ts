@@ -4,7 +4,7 @@ import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/
 import { BEFORE_OPENING, doorSays, pairingCode, sampleOpening, scanWithGun } from "../steps/check-in"
 import { pressButton, seeText } from "../steps/look"
 
-useBrowser(undefined, undefined, BEFORE_OPENING)
+useBrowser({ clock: BEFORE_OPENING })
 
 test("a code before the camera is one scan, however long it stays", async () => {
   expectPageConsole(/401/)

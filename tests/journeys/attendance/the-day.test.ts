@@ -8,7 +8,7 @@ import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from 
 import { phoneOf } from "../steps/read-back"
 import { signedIn } from "../steps/sign-in"
 
-useBrowser(undefined, undefined, BEFORE_OPENING)
+useBrowser({ clock: BEFORE_OPENING })
 type Opening = Awaited<ReturnType<typeof sampleOpening>>
 
 async function pairedPhone(office: Page, { base, deputy }: Opening): Promise<Page> {

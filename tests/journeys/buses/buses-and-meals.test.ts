@@ -6,7 +6,7 @@ import { expectPageConsole, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 
 // Half past seven in the morning of the session's first day.
-useBrowser(undefined, undefined, "2027-01-11T23:30:00Z")
+useBrowser({ clock: "2027-01-11T23:30:00Z" })
 
 const peopleOf = (category: string) =>
   rows<{ id: string }>(`select id from "Participation" where category = $1 order by "listNumber"`, [category])

@@ -6,7 +6,7 @@ import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/
 import { rows } from "../steps/database"
 
 // 15:00 on a Tuesday.
-useBrowser(undefined, undefined, "2026-12-08T07:00:00Z")
+useBrowser({ clock: "2026-12-08T07:00:00Z" })
 
 /** Two dispatched trips of the only car: two leaders share the first, and one of them takes the second. */
 const DISPATCHED = `

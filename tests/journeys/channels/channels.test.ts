@@ -15,7 +15,7 @@ import { rows, sample } from "../steps/database"
 import { phoneOf } from "../steps/staff"
 
 const EVE = "2027-01-11T10:05:00Z"
-useBrowser(undefined, undefined, EVE)
+useBrowser({ clock: EVE })
 
 /** Publishes a meeting of nine staff: three in 企业微信, three with an address, three with only a number. */
 async function meetingOfNine(eventId: string, vendors: Vendors) {

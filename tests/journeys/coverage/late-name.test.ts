@@ -1,22 +1,20 @@
 import type { Locator, Page } from "playwright-core"
-import { expect, inject, test } from "vitest"
+import { beforeAll, expect, test } from "vitest"
 import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
-import { makeDatabase } from "@/tests/support/clone"
 import { runScript, said } from "@/tests/support/crash"
 import { textOf } from "@/tests/support/pdf-text"
+import { product } from "@/tests/support/product"
 import { rows, sample } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "../steps/look"
 import { sendAndCheck } from "../steps/read-back"
 import { signedIn } from "../steps/sign-in"
 
-useBrowser(undefined, async () => {
-  const demo = await makeDatabase()
-  const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
-  const run = runScript("tests/support/scripts/add-logistics.ts", [], settings)
+useBrowser()
+beforeAll(async () => {
+  const run = runScript("tests/support/scripts/add-logistics.ts", [], { DATABASE_URL: product().databaseUrl })
   await said(run, /loaded/)
   await run.ended
-  return demo
 })
 
 /** Whether somebody has a bed, and a seat on a bus. */

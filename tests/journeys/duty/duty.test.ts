@@ -6,7 +6,7 @@ import { useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 
 // Within the hour before the change of shifts, and before the opening.
-useBrowser(undefined, undefined, "2027-01-12T23:35:00Z")
+useBrowser({ clock: "2027-01-12T23:35:00Z" })
 
 const staffShifts = () =>
   rows<{ id: string; holderId: string; swapWithId: string }>(

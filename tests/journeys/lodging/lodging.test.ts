@@ -4,7 +4,7 @@ import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 
-useBrowser(undefined, undefined, "2027-01-05T02:00:00Z")
+useBrowser({ clock: "2027-01-05T02:00:00Z" })
 
 const ROOMS = [2, 3].flatMap((floor) =>
   Array.from(

@@ -8,8 +8,7 @@ import { lookAt, lookInBoth, pressButton, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
 // The launcher names the key of back-ups to the web server in this way.
-process.env.HUIWU_KEY_FINGERPRINT = "0".repeat(32)
-useBrowser()
+useBrowser({ settings: () => ({ HUIWU_KEY_FINGERPRINT: "0".repeat(32) }) })
 beforeAll(async () => {
   await rows(
     `INSERT INTO "BackupRun" (id, "startedAt", "finishedAt", host, file, error) VALUES ('b', now(), now(), 'h', '', 'ENOSPC')`,

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { stopServing } from "@/lib/cli/serve"
 import { useBrowser } from "@/tests/support/browser"
-import { requiredBrowser } from "@/tests/support/chromium"
 import { externalSample } from "@/tests/support/external-database"
 import { serveToo } from "@/tests/support/product"
 import { type MailServer, startMailServer } from "../../store/notices/mail/mail-server"
@@ -18,7 +17,7 @@ afterAll(async () => {
   delete process.env.SMTP_URL
   await mail.stop()
 })
-useBrowser(requiredBrowser, externalSample)
+useBrowser({ database: externalSample })
 
 let second: Awaited<ReturnType<typeof serveToo>>
 beforeAll(async () => {

@@ -13,7 +13,7 @@ import { product } from "@/tests/support/product"
 
 /** During the sample's last plenary. */
 const NOW = "2027-01-15T01:30:00Z"
-useBrowser(undefined, undefined, NOW)
+useBrowser({ clock: NOW })
 
 /** Makes the sample's deputies a congress, and checks in those who have not asked for leave. */
 async function plenary() {

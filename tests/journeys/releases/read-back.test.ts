@@ -58,7 +58,11 @@ describe.each(RELEASES)("a server on the back-up of %s", (release) => {
       await grantToProgram(database.url, database.programUrl)
       return database
     }
-    stop = await startProduct(restored, RECORDED_AT.toISOString(), { NEXTAUTH_SECRET: secret })
+    stop = await startProduct({
+      database: restored,
+      clock: RECORDED_AT.toISOString(),
+      settings: () => ({ NEXTAUTH_SECRET: secret }),
+    })
     const form = await open("/api/auth/csrf")
     const body = new URLSearchParams({ ...(await form.json()), loginName, password })
     const signIn = { method: "POST", body, headers: { cookie: cookiesOf(form) }, redirect: "manual" } as const

@@ -7,7 +7,7 @@ import { expectPageConsole, useBrowser } from "@/tests/support/browser"
 import { serveToo } from "@/tests/support/product"
 import { rows, sample } from "../steps/database"
 
-useBrowser(undefined, undefined, "2027-01-13T00:30:00Z")
+useBrowser({ clock: "2027-01-13T00:30:00Z" })
 
 const onStep = (page: Page, name: string) => page.getByRole("heading", { level: 2, name }).waitFor()
 const OFFLINE = /ERR_INTERNET_DISCONNECTED|ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE|ERR_SOCKET/

@@ -10,11 +10,13 @@ import { rows } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "../steps/look"
 import { fillSignIn, signedIn } from "../steps/sign-in"
 
-useBrowser(undefined, async () => {
-  const empty = await makeDatabase(null)
-  await migrate(empty.url)
-  await grantToProgram(empty.url, empty.programUrl)
-  return empty
+useBrowser({
+  database: async () => {
+    const empty = await makeDatabase(null)
+    await migrate(empty.url)
+    await grantToProgram(empty.url, empty.programUrl)
+    return empty
+  },
 })
 
 const fileOf = (name: string, buffer: Buffer) => ({ name, mimeType: "application/octet-stream", buffer })

@@ -20,7 +20,7 @@ import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from 
 import { signedIn } from "../steps/sign-in"
 
 const EVE = "2027-01-12T01:02:00Z"
-useBrowser(undefined, undefined, EVE)
+useBrowser({ clock: EVE })
 const HEADS = ["陆翔", "苏波", "田思旭", "郭勇", "贾蓉"]
 
 async function applyWithOwners(page: Page, base: string): Promise<void> {

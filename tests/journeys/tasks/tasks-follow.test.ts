@@ -7,7 +7,7 @@ import { sendAndCheck } from "../steps/read-back"
 import { signedIn } from "../steps/sign-in"
 import { phoneOf, staffId } from "../steps/staff"
 
-useBrowser(undefined, undefined, "2027-01-12T01:02:00Z")
+useBrowser({ clock: "2027-01-12T01:02:00Z" })
 
 let eventId = ""
 beforeAll(async () => {

@@ -6,7 +6,7 @@ import { rows, sample } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
-useBrowser(undefined, undefined, BEFORE_OPENING)
+useBrowser({ clock: BEFORE_OPENING })
 
 const menuOf = (page: Page) => page.getByRole("navigation", { name: "主导航" })
 const heightOf = (page: Page) => page.evaluate(() => document.documentElement.scrollHeight)

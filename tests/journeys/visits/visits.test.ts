@@ -6,7 +6,7 @@ import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 
 // Eight in the morning of the visit's second day.
-useBrowser(undefined, undefined, "2027-01-07T00:00:00Z")
+useBrowser({ clock: "2027-01-07T00:00:00Z" })
 
 const DAY = "2027-01-06"
 

@@ -12,7 +12,7 @@ import { product } from "@/tests/support/product"
 
 /** Ten minutes before the sample's last plenary. */
 const NOW = "2027-01-15T00:50:00Z"
-useBrowser(undefined, undefined, NOW)
+useBrowser({ clock: NOW })
 
 const POST = "县人大常委会副主任"
 const ROSTRUM = 20

@@ -6,13 +6,13 @@ import { changeOwnPassword } from "@/lib/accounts/store/own-password"
 import { auditPage } from "@/lib/audit/queries/page"
 import { auditFilter } from "@/lib/audit/schema"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { auditActions, makeUser, OFFICE, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "Person", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "Person", "AuditEntry", "SignInAttempts")
 })
 
 const NEW = { loginName: "chen", displayName: "陈国平", role: "CLERK", personId: null } as const

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { claimAdministrator, claimIsOpen, issueClaim } from "@/lib/accounts/store/claim"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeUser, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "ClaimToken", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "ClaimToken", "AuditEntry", "SignInAttempts")
 })
 
 const claimWith = (token: string, loginName = "zhou") =>

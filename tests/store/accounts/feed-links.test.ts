@@ -2,14 +2,14 @@ import { beforeEach, describe, expect, it } from "vitest"
 import { MOST_FEED_LINKS } from "@/lib/accounts/schema/feeds"
 import { createFeedLink, feedByToken, feedLinksOf, revokeFeedLink } from "@/lib/accounts/store/feed-links"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeEvent, makeUser } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
   process.env.NEXTAUTH_SECRET = "a-secret-for-tests-that-is-long-enough"
-  await asOwner('TRUNCATE "User", "Person", "Event", "Venue", "FeedLink", "AuditEntry" CASCADE')
+  await emptyTables("User", "Person", "Event", "Venue", "FeedLink", "AuditEntry")
 })
 
 const tokenOf = (path: string | null): string => /([A-Za-z0-9_-]{43})/.exec(path ?? "")?.[1] ?? ""

@@ -3,14 +3,14 @@ import { acknowledgeVersion, delegateByToken } from "@/lib/accounts/store/delega
 import { issueLink, issueLinks, linkTokensFor, revokeLink } from "@/lib/accounts/store/links"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeEvent, makeUser } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
   process.env.NEXTAUTH_SECRET = "a-secret-for-tests-that-is-long-enough"
-  await asOwner('TRUNCATE "User", "Person", "Event", "AuditEntry" CASCADE')
+  await emptyTables("User", "Person", "Event", "AuditEntry")
 })
 
 const tokenOf = (path: string): string => path.replace("/p/", "")

@@ -12,13 +12,13 @@ import { eventsOf } from "@/lib/events/queries/list"
 import { putMember } from "@/lib/events/store/members"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeEvent, makeUser, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "Event", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "Event", "AuditEntry", "SignInAttempts")
 })
 
 async function office() {

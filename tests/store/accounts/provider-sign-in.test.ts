@@ -2,13 +2,13 @@ import { beforeEach, describe, expect, it } from "vitest"
 import { signInByProvider } from "@/lib/accounts/store/provider-sign-in"
 import { db } from "@/lib/platform/db"
 import { accountNamed } from "@/lib/platform/identity-provider"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeUser, OFFICE } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "AuditEntry" CASCADE')
+  await emptyTables("User", "AuditEntry")
 })
 
 describe("whom an identity provider names", () => {

@@ -10,13 +10,13 @@ import {
 import { signIn } from "@/lib/accounts/store/sign-in"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { auditActions, makeUser, OFFICE, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "AuditEntry", "SignInAttempts")
 })
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"

@@ -3,13 +3,13 @@ import { ownSessions } from "@/lib/accounts/queries/sessions"
 import { updateAccount } from "@/lib/accounts/store/accounts"
 import { endOtherSessions, endOwnSession, signOut } from "@/lib/accounts/store/sessions"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { auditActions, makeUser, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "AuditEntry", "SignInAttempts")
 })
 
 const WINDOWS_EDGE = "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 Chrome/120.0 Safari/537.36 Edg/120.0"

@@ -4,13 +4,13 @@ import { signInRules } from "@/lib/accounts/schema/sign-in-rules"
 import { changeOwnPassword } from "@/lib/accounts/store/own-password"
 import { updateSignInRules } from "@/lib/accounts/store/sign-in-rules"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { makeUser, OFFICE, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "AuditEntry", "SignInAttempts", "OfficeSettings" CASCADE')
+  await emptyTables("User", "AuditEntry", "SignInAttempts", "OfficeSettings")
 })
 
 const asked = async (rules: Partial<ReturnType<typeof signInRules.parse>>) => {

@@ -3,13 +3,13 @@ import { accountsFor } from "@/lib/accounts/queries/accounts"
 import { LIMITS } from "@/lib/accounts/rules/throttle"
 import { unlockAccount } from "@/lib/accounts/store/access"
 import { db } from "@/lib/platform/db"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { auditActions, makeUser, PASSWORD, trySignIn } from "./office"
 
 freshDatabase()
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "AuditEntry", "SignInAttempts" CASCADE')
+  await emptyTables("User", "AuditEntry", "SignInAttempts")
 })
 
 describe("signing in", () => {

@@ -2,7 +2,7 @@ import { afterAll, beforeEach, describe, expect, it, vi } from "vitest"
 import { type SignInRules, signInRules } from "@/lib/accounts/schema/sign-in-rules"
 import type { Role } from "@/lib/kernel/actor"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 
 // Files share their modules: what is replaced here must be loaded anew, before and after.
 vi.hoisted(() => vi.resetModules())
@@ -21,7 +21,7 @@ const { currentActor, signedInUser } = await import("@/lib/platform/auth")
 const { db } = await import("@/lib/platform/db")
 
 beforeEach(async () => {
-  await asOwner('TRUNCATE "User", "OfficeSettings" CASCADE')
+  await emptyTables("User", "OfficeSettings")
   jar.clear()
 })
 

@@ -5,11 +5,10 @@ import { WORLD } from "@/tests/support/actions/world"
 import { discoverActions, type FoundAction, filesWithServerActions } from "../../support/actions/discover"
 import { ACTION_INPUTS, type Trial } from "../../support/actions/inputs"
 import { FORM_INPUTS } from "../../support/actions/inputs-others"
-import { keepRows } from "../../support/actions/kept-world"
+import { type KeptRows, keepRows } from "../../support/actions/kept-world"
 import {
   ADMINISTRATOR,
   ENDED,
-  fingerprint,
   LINK,
   makeWorld,
   sessionOf,
@@ -85,16 +84,28 @@ async function postForm(form: string, link: string, fields: unknown): Promise<st
   return answer.headers.get("location") ?? answer.status
 }
 
-let restoreWorld: () => Promise<unknown>
+let world: KeptRows
 beforeAll(async () => {
   await makeWorld()
-  restoreWorld = await keepRows()
+  world = await keepRows()
 })
-beforeEach(() => jar.clear())
+beforeEach(async () => {
+  jar.clear()
+  await world.restore()
+})
 
 describe("every server action", () => {
   it("lies in a file called actions.ts below app", () => {
     expect(filesWithServerActions().filter((file) => !/^app\/.*\/actions\.ts$/.test(file))).toEqual([])
+  })
+
+  it("is noticed when it changes a row, also through a foreign key, and the row is put back", async () => {
+    await db().event.updateMany({ where: { id: "none" }, data: { title: "" } })
+    expect(await world.changedTables()).toEqual([])
+    await db().meeting.deleteMany({ where: { id: WORLD.meetingId } })
+    expect(await world.changedTables()).toEqual(expect.arrayContaining(["Meeting", "SeatingPlan"]))
+    await world.restore()
+    expect(await db().seatingPlan.count({ where: { meetingId: WORLD.meetingId } })).toBe(1)
   })
 
   it.each(actions.map((action) => [action.name, action]))("%s has an input to be tried with", (name, action) => {
@@ -113,12 +124,6 @@ describe("every server action", () => {
 })
 
 describe("refused, and nothing is changed", () => {
-  let before: Record<string, string>
-  beforeAll(async () => {
-    before = await fingerprint()
-  })
-
-  // One test for each action, because reading every table takes longer than all its refusals.
   it.each([...guardedBy("session"), ...guardedBy("own")].map((action) => [action.name, action]))(
     "%s, without a session, with one that has ended, and for visitors without the right",
     async (_name, action) => {
@@ -136,19 +141,19 @@ describe("refused, and nothing is changed", () => {
         await signIn(VISITORS[visitor].id)
         expect.soft(await outcomeOf(action, input), visitor).toMatch(/^(not_allowed|no_such_\w+)$/)
       }
-      expect(await fingerprint()).toEqual(before)
+      expect(await world.changedTables()).toEqual([])
     },
   )
 
   describe("with a wrong token", () => {
     it.each(guardedBy("token").map((action) => [action.name, action]))("%s", async (_name, action) => {
       expect(await outcomeOf(action, trialOf(action).input)).not.toBe("ok")
-      expect(await fingerprint()).toEqual(before)
+      expect(await world.changedTables()).toEqual([])
     })
 
     it.each(forms)("form %s", async (form, fields) => {
       for (const link of ["", "x", "A".repeat(43), LINK.id]) expect(await postForm(form, link, fields)).toBe(404)
-      expect(await fingerprint()).toEqual(before)
+      expect(await world.changedTables()).toEqual([])
     })
   })
 
@@ -157,9 +162,7 @@ describe("refused, and nothing is changed", () => {
     it.each(forms.filter(([form]) => form !== "channels"))("form %s", async (form, fields) => {
       await postForm(form, tokenOfLink(LINK.otherId), fields)
       // Their own link may remember what they have seen; nothing of anybody else's may move.
-      const { PersonalLink: _own, ...others } = await fingerprint()
-      const { PersonalLink: _was, ...expected } = before
-      expect(others).toEqual(expected)
+      expect((await world.changedTables()).filter((table) => table !== "PersonalLink")).toEqual([])
     })
   })
 })
@@ -177,8 +180,6 @@ function withZeros(input: unknown): { path: string; changed: unknown }[] {
 }
 
 describe("characters that cannot be stored are refused, and the field is named", () => {
-  beforeAll(() => restoreWorld())
-
   it.each([...guardedBy("session"), ...guardedBy("own")].map((action) => [action.name, action]))(
     "%s",
     async (_name, action) => {
@@ -201,8 +202,6 @@ describe("characters that cannot be stored are refused, and the field is named",
 })
 
 describe("allowed to an administrator or the delegate: so the inputs above are right", () => {
-  beforeEach(() => restoreWorld())
-
   it.each(guardedBy("session").map((action) => [action.name, action]))("%s", async (_name, action) => {
     await signIn(ADMINISTRATOR)
     const { input, mayRefuse = [] } = trialOf(action)

@@ -9,7 +9,7 @@ import { db } from "@/lib/platform/db"
 import { heldAbout } from "@/lib/privacy/queries/held"
 import { wholePersonFor } from "@/lib/privacy/queries/person"
 import { erasePerson } from "@/lib/privacy/store/erase"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { type SmallSession, smallSession } from "../publishing/session"
 import { tablesWith } from "./traces"
@@ -19,7 +19,7 @@ freshDatabase()
 let session: SmallSession
 let count = 0
 beforeEach(async () => {
-  await asOwner('TRUNCATE "Person", "Event", "AuditEntry", "AuditSeal", "OutboxMessage", "Venue" CASCADE')
+  await emptyTables("Person", "Event", "AuditEntry", "AuditSeal", "OutboxMessage", "Venue")
   session = await smallSession(`erase${count++}`)
 })
 

@@ -12,7 +12,7 @@ import { db } from "@/lib/platform/db"
 import { dueToErase } from "@/lib/privacy/queries/due"
 import { handOutsAbout } from "@/lib/privacy/queries/hand-outs"
 import { keepByRule } from "@/lib/privacy/store/retention"
-import { asOwner, freshDatabase } from "../../support/database"
+import { emptyTables, freshDatabase } from "../../support/database"
 import { accepted, codeOf, published } from "../publishing/flow"
 import { type SmallSession, smallSession } from "../publishing/session"
 import { tablesWith } from "./traces"
@@ -23,7 +23,7 @@ let session: SmallSession
 let administrator: UserActor
 let count = 0
 beforeEach(async () => {
-  await asOwner('TRUNCATE "Person", "Event", "AuditEntry", "OfficeSettings", "Venue" CASCADE')
+  await emptyTables("Person", "Event", "AuditEntry", "OfficeSettings", "Venue")
   session = await smallSession(`rule${count++}`)
   administrator = { ...session.organiser, role: "ADMINISTRATOR" }
 })

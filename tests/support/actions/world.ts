@@ -6,7 +6,7 @@ import { db } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
 import { bigHall } from "@/tests/support/paper-plan"
 import { sessionPlan } from "@/tests/support/paper-session"
-import { asOwner } from "../database"
+import { emptyTables } from "../database"
 import { makeCarsWorld } from "./cars-world"
 import { makeDeputyRecordWorld } from "./deputy-record-world"
 import { makeDirectoryWorld } from "./directory-world"
@@ -230,10 +230,7 @@ async function makeLinks(): Promise<void> {
 
 /** Empties the database and makes the two events. */
 export async function makeWorld(): Promise<void> {
-  const tables = await tableNames()
-  // TRUNCATE makes new files for every table and index, which takes many times as long. A replica runs no triggers.
-  await asOwner(`SET session_replication_role = replica; ${tables.map((table) => `DELETE FROM ${table}`).join("; ")}`)
-  await defineFingerprint(tables)
+  await emptyTables()
   const days = { startsOn: "2027-01-12", endsOn: "2027-01-15" }
   await db().event.createMany({
     data: [
@@ -284,29 +281,4 @@ export async function makeWorld(): Promise<void> {
   await makeFollowUpWorld(ORGANISER)
   await makeVeteransWorld(ORGANISER, WORLD.humanId)
   await makeRoomsWorld({ venueId: WORLD.otherVenueId, personId: WORLD.humanId, bookedById: ORGANISER })
-}
-
-const tableNames = async (): Promise<string[]> => {
-  const rows = await db().$queryRaw<{ name: string }[]>`
-    SELECT quote_ident(tablename) AS name FROM pg_tables
-    WHERE schemaname = 'public' AND tablename NOT LIKE '\\_%' ORDER BY 1`
-  return rows.map((row) => row.name)
-}
-
-/** A function keeps its plan. The query is asked thousands of times, and planning it takes longer than running it. */
-async function defineFingerprint(tables: readonly string[]): Promise<void> {
-  const each = tables.map(
-    (name) =>
-      `SELECT '${name.replaceAll('"', "")}', coalesce(md5(string_agg(t::text, '|' ORDER BY t::text)), '') FROM ${name} t`,
-  )
-  await asOwner(`
-    CREATE OR REPLACE FUNCTION fingerprint() RETURNS TABLE (of_table text, of_rows text) LANGUAGE plpgsql
-      AS $$ BEGIN RETURN QUERY ${each.join(" UNION ALL ")}; END $$;
-    GRANT EXECUTE ON FUNCTION fingerprint() TO PUBLIC`)
-}
-
-/** Every row of every table in one hash for each table: what an action that was refused must leave as it is. */
-export async function fingerprint(): Promise<Record<string, string>> {
-  const rows = await db().$queryRaw<{ of_table: string; of_rows: string }[]>`SELECT * FROM fingerprint()`
-  return Object.fromEntries(rows.map((row) => [row.of_table, row.of_rows]))
 }
