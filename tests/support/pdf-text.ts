@@ -4,9 +4,9 @@ import { getDocumentProxy } from "unpdf"
 const DEEP = /[\u0600-\u06ff\u0f00-\u0fff]/
 /** A piece of text on a page: its box in points from the top left corner, as tall as Chinese characters are. */
 type TextBox = { text: string; left: number; top: number; right: number; bottom: number; size: number }
-export type TextPage = { width: number; height: number; boxes: TextBox[]; fonts: string[] }
+export type TextPage = { width: number; height: number; boxes: TextBox[] }
 
-/** Where the text of a PDF stands, page by page, with the names of the fonts on each page. */
+/** Where the text of a PDF stands, page by page. */
 export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
   const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })
   return Promise.all(
@@ -14,11 +14,8 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
       const page = await document.getPage(index + 1)
       const [, , width = 0, height = 0] = page.view
       const { items } = await page.getTextContent({ disableNormalization: true })
-      await page.getOperatorList()
-      const fonts = new Set<string>()
       const boxes = items.flatMap((item): TextBox[] => {
         if (!("str" in item) || item.str.trim() === "") return []
-        fonts.add((page.commonObjs.get(item.fontName) as { name: string }).name.replace(/^[A-Z]{6}\+/, ""))
         const [a = 0, b = 0, c = 0, d = 0, x = 0, y = 0] = item.transform as number[]
         const size = Math.hypot(c, d)
         const along = item.width / (Math.hypot(a, b) || 1)
@@ -32,9 +29,24 @@ export async function textOf(pdf: Uint8Array): Promise<TextPage[]> {
         const box = { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
         return [{ text: item.str, size, ...box }]
       })
-      return { width, height, boxes, fonts: [...fonts] }
+      return { width, height, boxes }
     }),
   )
+}
+
+/** The names of the fonts in which the text of a PDF is set. Learning them takes several times as long as reading the text. */
+export async function fontsOf(pdf: Uint8Array): Promise<string[]> {
+  const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })
+  const fonts = new Set<string>()
+  for (let number = 1; number <= document.numPages; number++) {
+    const page = await document.getPage(number)
+    const { items } = await page.getTextContent({ disableNormalization: true })
+    await page.getOperatorList()
+    for (const item of items)
+      if ("str" in item && item.str.trim() !== "")
+        fonts.add((page.commonObjs.get(item.fontName) as { name: string }).name.replace(/^[A-Z]{6}\+/, ""))
+  }
+  return [...fonts]
 }
 
 /** Closing punctuation leaves the right half of its square empty, and a justified line may set the next character into it. */

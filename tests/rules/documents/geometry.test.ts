@@ -7,7 +7,7 @@ import { renderPdf } from "@/lib/platform/typst"
 import { type HallDescription, hallDescription } from "@/lib/venues/schema"
 import { bigHall, smallHall } from "../../support/paper-plan"
 import { sessionPeople, sessionPlan } from "../../support/paper-session"
-import { collisions, textOf } from "../../support/pdf-text"
+import { collisions, fontsOf, textOf } from "../../support/pdf-text"
 
 const stage = { name: "主席台", rows: [9, 12].map((seats, n) => ({ label: `${n + 1}`, blocks: [seats] })) }
 const tables = (count: number): HallDescription =>
@@ -31,7 +31,7 @@ const halls = {
 
 const qr = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 2 2"><path d="M0 0h1v1z"/></svg>'
 
-function printed(
+function pdfOf(
   kind: string,
   count: number,
   hall: keyof typeof halls,
@@ -50,8 +50,10 @@ function printed(
   const ask = documentAsk.parse({ kind, meeting: "opening", ...choices })
   const built = buildDocument(paper, ask, new Map(people.map(({ id }) => [id, qr])))
   if (!built) throw new Error(`${kind}: nothing to print`)
-  return textOf(renderPdf(built.template, built.data, { tags: built.tags }))
+  return renderPdf(built.template, built.data, { tags: built.tags })
 }
+
+const printed = (...of: Parameters<typeof pdfOf>) => textOf(pdfOf(...of))
 
 const CASES: [kind: string, count: number, hall: keyof typeof halls, choices?: object, locale?: Locale][] = [
   ["sign-in", 3, "small"],
@@ -81,11 +83,12 @@ const CASES: [kind: string, count: number, hall: keyof typeof halls, choices?: o
 
 describe("with the longest names and posts", () => {
   it.each(CASES)("%s of %d in the hall %s %j: no text over another or over the edge, one typeface", async (...of) => {
-    const pages = await printed(...of)
+    const pdf = pdfOf(...of)
+    const pages = await textOf(pdf)
     expect(pages.length).toBeGreaterThan(0)
     expect(pages.flatMap(collisions)).toEqual([])
     const family = of[0] === "name-cards" ? /^NotoSerifSC/ : /^NotoSansSC/
-    for (const { fonts } of pages) expect(fonts.filter((font) => !family.test(font))).toEqual([])
+    expect((await fontsOf(pdf)).filter((font) => !family.test(font))).toEqual([])
   })
 
   it.each(["ئابدۇرېھىم ئۆتكۈر", "བསྟན་འཛིན"])("%s stands clear of the line below it", async (name) => {

@@ -5,7 +5,7 @@ import { buildDocument } from "@/lib/documents/rules/build"
 import { documentAsk } from "@/lib/documents/schema"
 import { wordsFor } from "@/lib/platform/messages"
 import { person, planOf, smallHall } from "../../support/paper-plan"
-import { textOf } from "../../support/pdf-text"
+import { fontsOf } from "../../support/pdf-text"
 
 /** Any font with characters that the print fonts lack will do. */
 const FONT = "node_modules/next/dist/compiled/@vercel/og/Geist-Regular.ttf"
@@ -25,8 +25,7 @@ async function printed(name: string): Promise<string[]> {
     t,
   } as const
   const built = buildDocument(paper, documentAsk.parse({ kind: "name-cards", meeting: "opening" }), new Map())
-  const pages = await textOf(renderPdf("name-cards", built?.data, { tags: false }))
-  return pages.flatMap((page) => page.fonts)
+  return fontsOf(renderPdf("name-cards", built?.data, { tags: false }))
 }
 
 it("the office's own font draws what ours lack, and nothing else", async () => {
