@@ -15,7 +15,8 @@ import { act, actAs, get } from "./visitor"
 export type SmallSession = Awaited<ReturnType<typeof makePlan>>
 
 const input = (name: string): Buffer => readFileSync(path.join(INPUTS, name))
-const tokenIn = (link: unknown): string => /\/(?:p|feeds|door)\/([\w-]+)/.exec(JSON.stringify(link))?.[1] ?? ""
+export const tokenIn = (link: unknown): string =>
+  /\/(?:p|n|feeds|door|screen)\/([\w-]+)/.exec(JSON.stringify(link))?.[1] ?? ""
 
 async function makeAccounts({ loginName, password }: Omit<Access, "ids">): Promise<UserActor> {
   const token = (await issueClaim())?.token
@@ -148,5 +149,7 @@ export async function makePlan(access: Omit<Access, "ids">) {
     personFeed: await feed("PERSON", deputy.personId),
   }
   await get(`/p/${ids.link}`)
-  return { admin, ids, idOf: (name: string): string => named(name).id }
+  const idOf = (name: string): string => named(name).id
+  const linkOf = (name: string) => ({ kind: "delegate", eventId, participationId: idOf(name), name }) as const
+  return { admin, ids, idOf, linkOf }
 }

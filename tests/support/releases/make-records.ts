@@ -9,6 +9,7 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { pressSteps } from "@/lib/proceedings/store"
 import { readinessIn } from "@/lib/readiness/queries/readiness"
+import { findingStream } from "@/lib/readiness/queries/stream"
 import { closeGate } from "@/lib/readiness/store/gates"
 import { NOT_BEGUN } from "@/lib/run-sheet/rules/run"
 import type { SmallSession } from "./make-plan"
@@ -81,6 +82,14 @@ export async function makePreparations(session: SmallSession): Promise<void> {
   await act("decideAbsence", { eventId, participationId: idOf("王伟"), proposalKey: proposal?.key, ...decision })
 }
 
+/** A count sheet counts once two people have typed the same. */
+export async function typeTwice(action: string, sheet: object): Promise<void> {
+  for (const loginName of ["shenhe", "admin"]) {
+    await actAs(loginName)
+    await act(action, sheet)
+  }
+}
+
 /** The first plenary itself: doors, the register, a vote, an election and an incident. */
 export async function makeTheDay(session: SmallSession): Promise<void> {
   const { admin, ids, idOf } = session
@@ -132,12 +141,13 @@ export async function makeTheDay(session: SmallSession): Promise<void> {
   await act("approveElection", election)
   await act("issueBallots", { ...election, issued: 6 })
   const candidates = [5, 1].map((votes) => ({ for: votes, against: 6 - votes, abstain: 0 }))
-  await act("typeSheet", {
+  await typeTwice("typeSheet", {
     ...election,
     boxId: "1",
     returned: 6,
     posts: [{ valid: 6, void: 0, candidates, others: [] }],
   })
+  await act("announceElection", election)
 
   const { id: planId } = await db().contingencyPlan.findFirstOrThrow()
   await act("reportIncident", { eventId, planId, place: "东门", another: true })
@@ -149,4 +159,17 @@ export async function makeTheDay(session: SmallSession): Promise<void> {
     time: "00:00",
     basis: "公告",
   })
+}
+
+/** An event file has only the waivers of findings that still stand, so one is waived after all other steps. */
+export async function makeWaiver(session: SmallSession): Promise<void> {
+  const { findings } = await findingStream(await eventOf(session), db())
+  const finding = findings.find(({ severity }) => severity === "warning")
+  await act("waiveFinding", { eventId: session.ids.eventId, findingKey: finding?.key, reason: "已报秘书长同意" })
+}
+
+/** The papers of an event, gathered for keeping. */
+export async function makeArchive(eventId: string): Promise<void> {
+  await act("saveArchiveRules", { fonds: "0012" })
+  await act("gatherArchive", { eventId })
 }

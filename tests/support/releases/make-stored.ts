@@ -11,8 +11,13 @@ import { exportEvent } from "@/lib/event-file/store/export"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { productVersion } from "@/lib/platform/health"
+import { makeCars, makeReadings, makeVeterans } from "./make-cars"
+import { makeApiUse, makeNeighbour, makeScreens } from "./make-connections"
+import { makeDirectory, makeYearPlan } from "./make-directory"
+import { makeDeputyRecord, makeFollowUp, makeMinutes, makeSuggestions } from "./make-follow-up"
+import { makeCosts, makeLodgingAndBuses, makeMaterials, makeVisit } from "./make-logistics"
 import { makePlan } from "./make-plan"
-import { makeNotices, makePreparations, makeTheDay } from "./make-records"
+import { makeArchive, makeNotices, makePreparations, makeTheDay, makeWaiver } from "./make-records"
 import { fileOf, RECORDED_AT, writeRecord } from "./recorded"
 
 const ACCESS = {
@@ -21,7 +26,7 @@ const ACCESS = {
   password: "qx7m-vk2t-hw9r-zp4c",
 }
 
-/** Fills the empty database at `url` through this checkout's own actions, and writes the release's back-up and event file. */
+/** Fills the empty database at `url` through this checkout's own actions, and writes the release's back-up and event files. */
 export async function makeStored(release: string, url: string): Promise<void> {
   const key = ACCESS.secret
   mkdirSync(fileOf(release, ""), { recursive: true })
@@ -32,17 +37,38 @@ export async function makeStored(release: string, url: string): Promise<void> {
   const session = await makePlan(ACCESS)
   await makeNotices(session)
   await makePreparations(session)
+  const directory = await makeDirectory(session)
+  await makeYearPlan(directory.bodyId)
+  await makeLodgingAndBuses(session)
+  await makeCosts(session)
+  const cars = await makeCars(session)
+  const suggestions = await makeSuggestions(session)
+  const ids = {
+    ...session.ids,
+    ...directory,
+    ...cars,
+    ...suggestions,
+    ...(await makeMaterials(session)),
+    ...(await makeVisit(session)),
+    ...(await makeVeterans(session)),
+    ...(await makeFollowUp(session)),
+    ...(await makeNeighbour(session)),
+    ...(await makeScreens(session)),
+    ...(await makeApiUse(session)),
+  }
   now.mockReturnValue(new Date("2027-01-13T01:10:00Z"))
   await makeTheDay(session)
+  await makeReadings(cars)
+  await makeMinutes(session)
+  await makeDeputyRecord(session, ids)
   now.mockReturnValue(RECORDED_AT)
+  await makeArchive(ids.visitId)
+  await makeWaiver(session)
 
-  const eventFile = await exportEvent(
-    session.admin,
-    session.ids.eventId,
-    { personalData: true, packed: false },
-    RECORDED_AT,
-  )
-  writeFileSync(fileOf(release, "event.json"), eventFile?.bytes ?? "")
+  for (const [name, eventId] of Object.entries({ "event.json": ids.eventId, "visit.json": ids.visitId })) {
+    const file = await exportEvent(session.admin, eventId, { personalData: true, packed: false }, RECORDED_AT)
+    writeFileSync(fileOf(release, name), file?.bytes ?? "")
+  }
   await signIn(
     { loginName: "shenhe", password: "a wrong one", code: "" },
     { address: "10.0.0.9", agent: "", device: "" },
@@ -56,7 +82,7 @@ export async function makeStored(release: string, url: string): Promise<void> {
   const about = { version: productVersion(), madeAt: RECORDED_AT, key }
   const { tables } = await writeBackup(url, fileOf(release, "backup.huiwu"), about)
   const empty = tables.filter(({ rows }) => rows === 0).map(({ name }) => name)
-  if (empty.length > 0) throw new Error(`Add steps to make-records.ts that fill these tables: ${empty.join(", ")}`)
+  if (empty.length > 0) throw new Error(`Add steps to a file make-*.ts that fill these tables: ${empty.join(", ")}`)
   const { id: changeId } = await db().lateChange.findFirstOrThrow()
-  writeRecord(release, "access.json", { ...ACCESS, ids: { ...session.ids, changeId } })
+  writeRecord(release, "access.json", { ...ACCESS, ids: { ...ids, changeId } })
 }

@@ -29,14 +29,25 @@ export async function act(name: string, input: object): Promise<Record<string, u
 }
 
 /** The answer of the route handler for an address. */
-export async function get(address: string, headers: Record<string, string> = {}): Promise<Response> {
+async function send(address: string, request: RequestInit): Promise<Response> {
   routes ??= await discoverRoutes()
   const url = new URL(address, "http://localhost")
   const fixedFirst = routes.toSorted((a, b) => a.path.split("[").length - b.path.split("[").length)
   for (const { method, path, run } of fixedFirst) {
-    const found = new RegExp(`^${path.replace(/\[(?:\.\.\.)?(\w+)\]/g, "(?<$1>[^/]+)")}$`).exec(url.pathname)
-    if (method === "GET" && found)
-      return run(new Request(url, { headers }), { params: Promise.resolve({ ...found.groups }) })
+    const pattern = path.replace(/\[\.\.\.(\w+)\]/, "(?<$1>.+)").replace(/\[(\w+)\]/g, "(?<$1>[^/]+)")
+    const found = new RegExp(`^${pattern}$`).exec(url.pathname)
+    if (method === request.method && found)
+      return run(new Request(url, request), { params: Promise.resolve({ ...found.groups }) })
   }
   return new Response(null, { status: 404 })
 }
+
+export const get = (address: string, headers: Record<string, string> = {}): Promise<Response> =>
+  send(address, { method: "GET", headers })
+
+export const post = (address: string, headers: Record<string, string>, value: object): Promise<Response> =>
+  send(address, {
+    method: "POST",
+    headers: { ...headers, "content-type": "application/json" },
+    body: JSON.stringify(value),
+  })
