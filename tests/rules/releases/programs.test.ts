@@ -12,6 +12,7 @@ import {
   RECORDING,
   RELEASES,
   readRecord,
+  releasesAfter,
   SETTINGS_FOR,
   writeRecord,
 } from "@/tests/support/releases/recorded"
@@ -62,7 +63,13 @@ describe.each(RELEASES)("programs written for %s keep working", (release) => {
     const withJson = Object.entries(readRecord(release, "commands.json", surfaceShape))
       .filter(([subject, flags]) => subject.startsWith("flags of ") && flags.includes("--json"))
       .map(([subject]) => subject.replace("flags of ", ""))
-    const answered = Object.keys(runs).filter((line) => runs[line]?.json !== undefined)
+    const onDatabase = releasesAfter("62881751").includes(release)
+      ? Object.keys(readRecord(release, "database-runs.json", surfaceShape))
+      : []
+    const answered = [
+      ...Object.keys(runs).filter((line) => runs[line]?.json !== undefined),
+      ...onDatabase.filter((line) => line.includes("--json")),
+    ]
     expect(withJson).toContain("conflicts")
     expect(withJson.filter((command) => !answered.some((line) => line.startsWith(`${command} `)))).toEqual([])
   })

@@ -10,6 +10,7 @@ import { makeDatabase } from "@/tests/support/clone"
 import { commandOf } from "@/tests/support/command"
 import { FETCHED, fetchedSurface, parameterSurface } from "@/tests/support/releases/address-surface"
 import { changesIn, lostFrom, surfaceShape } from "@/tests/support/releases/compare"
+import { DATABASE_LINES, databaseSurface } from "@/tests/support/releases/database-lines"
 import { installObservers } from "@/tests/support/releases/observe"
 import {
   accessOf,
@@ -19,6 +20,7 @@ import {
   RECORDING,
   RELEASES,
   readRecord,
+  releasesAfter,
   SETTINGS_FOR,
   writeRecord,
 } from "@/tests/support/releases/recorded"
@@ -51,10 +53,11 @@ afterAll(async () => {
 if (RECORDING) {
   await (await import("@/tests/support/releases/make-stored")).makeStored(RECORDING, database.url)
   const { ids } = accessOf(RECORDING)
-  writeRecord(RECORDING, "addresses.json", {
-    ...(await fetchedSurface(FETCHED, ids)),
-    ...(await parameterSurface(ids)),
-  })
+  const fetched = await fetchedSurface(FETCHED, ids)
+  const unanswered = FETCHED.filter((address) => !(`answer of ${address}` in fetched))
+  if (unanswered.length > 0) throw new Error(`These addresses are not answered:\n${unanswered.join("\n")}`)
+  writeRecord(RECORDING, "addresses.json", { ...fetched, ...(await parameterSurface(ids)) })
+  writeRecord(RECORDING, "database-runs.json", await databaseSurface(DATABASE_LINES, huiwu))
 }
 
 async function emptyDatabase(): Promise<void> {
@@ -88,9 +91,9 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
     const recorded = readRecord(release, "addresses.json", surfaceShape)
     const fetched = Object.keys(recorded).flatMap((subject) => /^answer of (.*)/.exec(subject)?.[1] ?? [])
     expect(fetched).toContain("/feeds/[eventFeed]/calendar.ics")
-    expect(lostFrom(recorded, { ...(await fetchedSurface(fetched, ids)), ...(await parameterSurface(ids)) })).toEqual(
-      [],
-    )
+    expect(
+      lostFrom(recorded, { ...(await fetchedSurface(fetched, ids)), ...(await parameterSurface(ids, recorded)) }),
+    ).toEqual([])
   })
 
   it.each([
@@ -105,6 +108,13 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
   ])("huiwu %s exits with %i", async (line, code) => {
     expect((await huiwu(...line.split(" "))).code).toBe(code)
   })
+
+  if (releasesAfter("62881751").includes(release))
+    it("gives the same answers to the commands that work on it", async () => {
+      const recorded = readRecord(release, "database-runs.json", surfaceShape)
+      expect(Object.keys(recorded)).not.toEqual([])
+      expect(lostFrom(recorded, await databaseSurface(Object.keys(recorded), huiwu))).toEqual([])
+    })
 })
 
 const eventFile = z.object({ tables: z.record(z.string(), z.array(z.unknown())) })
@@ -113,26 +123,40 @@ const eventFile = z.object({ tables: z.record(z.string(), z.array(z.unknown())) 
 const withoutIds = (json: string) =>
   eventFile.parse(JSON.parse(json.replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "ID"))).tables
 
-// The first release had no event files.
-describe.each(RELEASES.filter((release) => release !== "e991d55"))("the event file of %s", (release) => {
-  it("has rows in every table, and all of them are imported", async () => {
+/** Imports an event file and exports its event again. Returns what the second file lacks. */
+async function lostByImport(file: string): Promise<string[]> {
+  const again = path.join(mkdtempSync(path.join(folder, "export-")), "again.json")
+  const tables = withoutIds(readFileSync(file, "utf8"))
+  const { shortTitle } = z.object({ shortTitle: z.string() }).parse(tables.Event?.[0])
+  expect(await huiwu("event", "import", file)).toMatchObject({ code: 0 })
+  expect(await huiwu("event", "export", shortTitle, "-o", again)).toMatchObject({ code: 0 })
+  // The sheets of an election that is still being counted are imported, but not exported.
+  const counted = await ask(database.url, 'SELECT * FROM "CountSheet"')
+  const sheets = { tables: tables.CountSheet?.length ? { CountSheet: counted } : {} }
+  const now = { ...withoutIds(readFileSync(again, "utf8")), ...withoutIds(JSON.stringify(sheets)) }
+  const lost = Object.entries(tables).flatMap(([name, rows]) => {
+    const others = now[name] ?? []
+    if (others.length !== rows.length) return [`${name} had ${rows.length} rows and has ${others.length}`]
+    const nearest = (row: unknown) =>
+      others.map((other) => changesIn(row, other, name)).sort((a, b) => a.length - b.length)[0]
+    return rows.flatMap((row) => nearest(row) ?? [])
+  })
+  // The import counts as a change of the draft.
+  return lost.filter((change) => !change.startsWith("Event.draftRevision "))
+}
+
+// The first release had no event files, and the second no visits.
+describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
+  const names = releasesAfter("62881751").includes(release) ? ["event.json", "visit.json"] : ["event.json"]
+  const files = names.map((name) => fileOf(release, name))
+
+  it("have rows in every table between them", () => {
+    const all = files.map((file) => withoutIds(readFileSync(file, "utf8")))
+    expect(Object.keys(all[0] ?? {}).filter((name) => all.every((tables) => tables[name]?.length === 0))).toEqual([])
+  })
+
+  it("are imported with all their rows", async () => {
     await emptyDatabase()
-    const again = path.join(folder, "again.json")
-    expect(await huiwu("event", "import", fileOf(release, "event.json"))).toMatchObject({ code: 0 })
-    expect(await huiwu("event", "export", "县十九届人大二次会议", "-o", again)).toMatchObject({ code: 0 })
-    const tables = withoutIds(readFileSync(fileOf(release, "event.json"), "utf8"))
-    // The sheets of an election that is still being counted are imported, but not exported.
-    const sheets = { tables: { CountSheet: await ask(database.url, 'SELECT * FROM "CountSheet"') } }
-    const now = { ...withoutIds(readFileSync(again, "utf8")), ...withoutIds(JSON.stringify(sheets)) }
-    expect(Object.keys(tables).filter((name) => tables[name]?.length === 0)).toEqual([])
-    const lost = Object.entries(tables).flatMap(([name, rows]) => {
-      const others = now[name] ?? []
-      if (others.length !== rows.length) return [`${name} had ${rows.length} rows and has ${others.length}`]
-      const nearest = (row: unknown) =>
-        others.map((other) => changesIn(row, other, name)).sort((a, b) => a.length - b.length)[0]
-      return rows.flatMap((row) => nearest(row) ?? [])
-    })
-    // The import counts as a change of the draft.
-    expect(lost.filter((change) => !change.startsWith("Event.draftRevision "))).toEqual([])
+    for (const file of files) expect(await lostByImport(file)).toEqual([])
   })
 })

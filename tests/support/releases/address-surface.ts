@@ -42,10 +42,43 @@ const IN_CHINESE: readonly string[] = [
     "duty?month=2027-01",
     "receipt?unit=县教育局",
     "run-sheet?paper=sheet&meetingId=[meetingId]",
+    ...["desk", "groups", "rooms", "needs", "bill"].map((list) => `lodging?list=${list}`),
+    "buses?paper=lists&meetingId=[meetingId]",
+    "buses?paper=pickUps",
+    ...["kitchen", "difference"].map((paper) => `meals?paper=${paper}`),
+    ...["budget", "settlement", "subsidies"].map((paper) => `costs?paper=${paper}`),
+    ...["list", "bags", "packing", "replace"].map((kind) => `materials?kind=${kind}`),
+    "materials?kind=register&material=[numberedId]",
   ].map((paper) => `${PAPERS}/${paper}&format=xlsx`),
+  ...[
+    ...["plan", "list"].map((paper) => `/api/events/[visitId]/documents/visit?paper=${paper}`),
+    "/api/events/[visitId]/documents/archive?what=catalogue",
+    ...["vehicles", "drivers", "places", "requests", "register", "allowances", "costs", "prices"].map(
+      (list) => `/cars/export?list=${list}`,
+    ),
+    "/cars/export?list=statement&payer=person:[riderId]",
+    ...["table", "public"].map((paper) => `/deputy-record/paper?paper=${paper}`),
+    ...["ledger", "units", "digest"].map((paper) => `/follow-up/paper?paper=${paper}&scope=all&leader=崔毅`),
+    "/suggestions/paper?paper=catalogue&intake=[intakeId]",
+    ...["ledger", "promises", "report"].map((paper) => `/suggestions/handling/paper?paper=${paper}&year=2027`),
+    ...["roll", "rounds", "wishes"].map((paper) => `/veterans/paper?paper=${paper}`),
+    ...["round", "routes"].map((paper) => `/veterans/paper?paper=${paper}&round=[roundId]`),
+    "/year/paper?paper=list",
+  ].map((address) => `${address}&format=xlsx`),
+  "/s/[standingLink]/calendar.ics",
+  "/feeds/[busyFeed]/busy.ics",
+  "/neighbours/settings/file?neighbour=[neighbourId]",
+  "/screen/[cardScreen]/seats.json?meeting=[meetingId]",
+  "/screen/[cardScreen]/card?meeting=[meetingId]&seat=0/0/0&width=200&height=120",
+  ...[
+    ...["tokens/current", "people", "people?externalId=oa-17", "units", "bodies", "memberships", "rooms", "bookings"],
+    ...["free-times?minutes=60", "events", "events/[eventId]/participants", "meetings", "meetings/[meetingId]/seats"],
+    ...["meetings/[meetingId]/attendance", "receipts", "tasks", "places", "trips", "car-requests", "follow-up-items"],
+    ...["supervisors", "webhooks"],
+  ].map((path) => `/api/v1/${path}`),
 ]
 
-/** What programs fetch, and every workbook again in English. A release records those that it answers. */
+/** What programs fetch, and every workbook again in English. Recording fails unless each is answered. */
 export const FETCHED: readonly string[] = [
   ...IN_CHINESE,
   ...IN_CHINESE.filter((address) => /xlsx$|export$|phone-list$/.test(address)).map((address) => `${address}#en`),
@@ -57,7 +90,8 @@ export async function fetchedSurface(addresses: readonly string[], ids: Access["
   const surface: Surface = {}
   for (const address of addresses) {
     cookieJar.set(LANGUAGE_COOKIE, address.split("#")[1] ?? "zh-CN")
-    const answer = await get(filledIn(address, ids) ?? "/-", { authorization: `Bearer ${METRICS_TOKEN}` })
+    const token = address.startsWith("/api/v1/") ? ids.apiToken : METRICS_TOKEN
+    const answer = await get(filledIn(address, ids) ?? "/-", { authorization: `Bearer ${token}` })
     if (answer.status !== 200) continue
     const [type = ""] = answer.headers.get("content-type")?.split(";") ?? []
     addTo(surface, `answer of ${address}`, [type])
@@ -76,6 +110,9 @@ export async function fetchedSurface(addresses: readonly string[], ids: Access["
 
 /** A parameter that no address has. It marks the input that comes from the query. */
 const MARK = "probe"
+
+/** Which link `[token]` stands for in a folder of app. Elsewhere it is a door's. */
+const TOKEN_BELOW: Readonly<Record<string, string>> = { s: "standingLink", screen: "cardScreen", n: "requestLink" }
 
 /** Asks one page or route handler, and returns the parameters that it looks for. It is stopped once it has parsed them. */
 async function parametersOf(file: string, ids: Access["ids"]): Promise<string[]> {
@@ -105,7 +142,8 @@ async function parametersOf(file: string, ids: Access["ids"]): Promise<string[]>
     names.push(...fieldsOf(parsedBy).filter((field) => !inPath(field)))
     throw new Error("the parameters are known")
   }
-  const params = Promise.resolve({ floor: "1", kind: "schedule", format: "xml", ...ids })
+  const token = ids[TOKEN_BELOW[file.split("/")[1] ?? ""] ?? ""] ?? ids.token
+  const params = Promise.resolve({ floor: "1", kind: "schedule", format: "xml", ...ids, token })
   const module: Record<string, unknown> = await import(path.join(ROOT, file))
   const ask = async (): Promise<unknown> => {
     if (typeof module.GET === "function") return module.GET(new Request(`http://localhost/?${MARK}`), { params })
@@ -116,16 +154,17 @@ async function parametersOf(file: string, ids: Access["ids"]): Promise<string[]>
   return names.filter((name) => name !== MARK)
 }
 
-/** The parameters in the query of every address, with their choices. */
-export async function parameterSurface(ids: Access["ids"]): Promise<Surface> {
+/** The parameters in the query of every address, with their choices. With `recorded`, only its addresses are asked. */
+export async function parameterSurface(ids: Access["ids"], recorded?: Surface): Promise<Surface> {
   const surface: Surface = {}
   // A page of a link logs that it was stopped.
   expectConsole(/the parameters are known/)
   for (const [file, text] of readSources(ROOT, ["app"])) {
     // Loading a page takes long, and one that never names its query has no parameters.
     const mayHaveSome = file.endsWith("page.tsx") ? text.includes("searchParams") : !file.includes("[...")
-    if (isAddress(file) && mayHaveSome)
-      addTo(surface, `parameters of ${addressOf(file)}`, await parametersOf(file, ids))
+    const subject = `parameters of ${addressOf(file)}`
+    if (isAddress(file) && mayHaveSome && (!recorded || subject in recorded))
+      addTo(surface, subject, await parametersOf(file, ids))
   }
   return surface
 }

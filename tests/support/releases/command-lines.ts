@@ -1,6 +1,7 @@
 const FILES = "--rooms rooms.csv --roster roster.csv"
 const FREE = `rooms free --schedule schedule.csv ${FILES}`
 const SEAT = "seat --hall hall.json --roster roster.csv"
+const LODGE = "lodge --rooms hotel-rooms.csv --guests"
 const CHANGE = "seat change --plan plan.json --change change.json --json"
 
 /** The line that makes a release's seating plan file. */
@@ -68,4 +69,16 @@ export const COMMAND_LINES: readonly string[] = [
   "check event.json --json",
   "check event.json --severity blocksSaving --json",
   "check missing.json --json",
+  "dispatch rides.json --seconds 0.1 --seed 2 --json",
+  "dispatch crowded-rides.json --seconds 0.1 --json",
+  "dispatch missing.json --json",
+  `${LODGE} guests.csv --json`,
+  `${LODGE} guests.csv --previous stays.json --json`,
+  `${LODGE} many-guests.csv --json`,
+  `${LODGE} missing.csv --json`,
+  ...["15wd", "10d", "3m"].map((period) => `due --from 2026-09-21 --period ${period} --json`),
+  "due --from 2026-09-21 --period soon --json",
+  "suggestions --file suggestions.csv --on 2026-12-01 --json",
+  "suggestions --file suggestions.csv --on 2026-03-20 --json",
+  "suggestions --file missing.csv --on 2026-12-01 --json",
 ]

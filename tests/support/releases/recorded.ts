@@ -14,6 +14,17 @@ export const RELEASES: readonly string[] = RECORDING
   ? [RECORDING]
   : readdirSync(FOLDER).filter((name) => /^[0-9a-f]{7,40}$/.test(name))
 
+/** The releases that lack some of the records, oldest first. */
+const EARLIEST = ["e991d55", "62881751"] as const
+
+/** The releases that came after one of the earliest. */
+export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>
+  RELEASES.filter((name) => !EARLIEST.slice(0, EARLIEST.indexOf(release) + 1).some((early) => early === name))
+
+/** The last of the earliest releases that came before one. */
+export const releaseBefore = (release: string): string | undefined =>
+  EARLIEST.findLast((early) => releasesAfter(early).includes(release))
+
 /** What scripts written for a release must set (docs/upgrading.md). */
 export const SETTINGS_FOR: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   e991d55: { HUIWU_OUTPUT_VERSION: "1" },

@@ -32,7 +32,7 @@ export function withoutSentences(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutSentences)
   if (!isObject(value)) return value
   const isSentence = (key: string): boolean =>
-    ["why", "text"].includes(key) || (key === "subject" && "kind" in value && !("a" in value))
+    ["why", "text", "because"].includes(key) || (key === "subject" && "kind" in value && !("a" in value))
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [
       key,
