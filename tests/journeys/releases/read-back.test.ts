@@ -6,12 +6,37 @@ import { knownMigrations } from "@/lib/platform/schema-version"
 import { readSources } from "@/tests/support/architecture/scan"
 import { makeDatabase } from "@/tests/support/clone"
 import { product, startProduct } from "@/tests/support/product"
-import { accessOf, backupOf, filledIn, RECORDED_AT, RELEASES } from "@/tests/support/releases/recorded"
+import { surfaceShape } from "@/tests/support/releases/compare"
+import {
+  accessOf,
+  backupOf,
+  filledIn,
+  RECORDED_AT,
+  RELEASES,
+  readRecord,
+  releaseBefore,
+  releasesAfter,
+} from "@/tests/support/releases/recorded"
 
 const PAGES = [...readSources(path.join(import.meta.dirname, "../../.."), ["app/(office)"]).keys()]
   .filter((file) => file.endsWith("/page.tsx"))
   .map((file) => file.replace(/^app|\/\([^)]*\)|\/page\.tsx$/g, ""))
 const EVENT = "/events/[eventId]"
+
+/** An error after the first bytes leaves the status at 200, and a numbered digest in the page. */
+const LATE_ERROR = /digest\\?":\\?"\d/
+
+/** A page takes long to open. Those that an earlier release had are opened on its back-up, which has gone through more migrations. */
+function pagesFor(release: string): string[] {
+  const before = releaseBefore(release)
+  const earlier = before ? readRecord(before, "commands.json", surfaceShape) : {}
+  return PAGES.filter((address) => !(`methods of ${address.replace(/\[\w+\]/g, "[]")}` in earlier)).map((address) =>
+    address
+      .replace("/suggestions/items/[itemId]", "/suggestions/items/[suggestionId]")
+      .replace("/veterans/people/[personId]", "/veterans/people/[veteranId]")
+      .replace("/visits/[eventId]", "/visits/[visitId]"),
+  )
+}
 
 /** What was stored, and where it must be seen again. */
 const SHOWN: readonly (readonly [address: string, ...texts: string[]])[] = [
@@ -38,6 +63,45 @@ const LINKED: typeof SHOWN = [
   ["/door/[token]", "大礼堂"],
 ]
 
+/** What the releases after 62881751 have stored as well. */
+const SHOWN_LATER: typeof SHOWN = [
+  ["/directory/bodies/[bodyId]", "云溪县人民代表大会", "欧阳静"],
+  [`${EVENT}/lodging`, "迎宾楼", "王伟"],
+  [`${EVENT}/buses`, "代表一号车"],
+  [`${EVENT}/meals`, "职工食堂"],
+  [`${EVENT}/costs`, "会场租金"],
+  [`${EVENT}/materials/[materialId]`, "政府工作报告"],
+  [`${EVENT}/attendance/[meetingId]/polls`, "农村公路提升"],
+  ["/visits/[visitId]", "顾明远", "座谈交流"],
+  ["/meetings/[meetingId]/minutes", "乡镇卫生院留人难"],
+  ["/cars/register/[tripId]", "贺志刚", "抄表有误"],
+  ["/veterans/rounds/[roundId]", "春节慰问", "赵德厚"],
+  ["/follow-up/items/[itemId]", "校舍安全排查", "已排查过半"],
+  ["/suggestions/handling/[assignmentId]", "在12所学校门口设置护学岗"],
+  ["/deputy-record/[personId]", "走访选民"],
+  ["/year", "养老服务专题调研"],
+]
+
+/** The links that those releases have given out as well. */
+const LINKED_LATER: typeof SHOWN = [
+  ["/s/[standingLink]/calendar.ics", "SUMMARY:第二次全体会议"],
+  ["/s/[standingLink]/record", "王伟", "走访选民"],
+  ["/s/[standingLink]/suggestions/[suggestionId]", "整治校园周边交通秩序"],
+  ["/s/[unitLink]/follow-up", "校舍安全排查"],
+  ["/s/[unitLink]/handling/[assignmentId]", "整治校园周边交通秩序"],
+  ["/p/[link]/materials", "政府工作报告"],
+  ["/feeds/[busyFeed]/busy.ics", "崔毅"],
+  ["/n/[requestLink]", "贺振华", "列席第二次全体会议"],
+  ["/screen/[lobbyScreen]", "城关镇代表团审议"],
+  ["/screen/[cardScreen]/seats.json?meeting=[meetingId]", "崔毅"],
+]
+
+/** Pages that work without a network get their contents by a POST to their own address. */
+const SYNCED: typeof SHOWN = [
+  ["/s/[driverLink]/driver", "贺志刚", "南坪镇"],
+  ["/s/[teamLink]/teams/[teamId]", "赵德厚", "文昌路2号"],
+]
+
 const cookiesOf = (answer: Response): string =>
   answer.headers
     .getSetCookie()
@@ -46,6 +110,8 @@ const cookiesOf = (answer: Response): string =>
 
 describe.each(RELEASES)("a server on the back-up of %s", (release) => {
   const { secret, loginName, password, ids } = accessOf(release)
+  const isLater = releasesAfter("62881751").includes(release)
+  const shown = isLater ? [...SHOWN, ...SHOWN_LATER] : SHOWN
   let stop: (() => Promise<void>) | undefined
   let cookie = ""
   const open = (address: string, headers = { cookie }): Promise<Response> =>
@@ -66,26 +132,43 @@ describe.each(RELEASES)("a server on the back-up of %s", (release) => {
   })
   afterAll(() => stop?.())
 
-  it.each(SHOWN)("shows what was stored at %s to the old account", async (address, ...texts) => {
+  it.each(shown)("shows what was stored at %s to the old account", async (address, ...texts) => {
     const page = await (await open(address)).text()
+    expect(page).not.toMatch(LATE_ERROR)
     expect(texts.filter((text) => !page.includes(text))).toEqual([])
   })
 
-  it.each(LINKED)("answers the old link %s", async (address, ...texts) => {
+  it.each(isLater ? [...LINKED, ...LINKED_LATER] : LINKED)("answers the old link %s", async (address, ...texts) => {
     const page = await (await open(address, { cookie: "" })).text()
     expect(texts.filter((text) => !page.includes(text))).toEqual([])
   })
 
-  it("opens every page of the office without an error", async () => {
-    const addresses = PAGES.filter((address) => filledIn(address, ids) !== null)
+  it.each(isLater ? SYNCED : [])("gives a phone its contents by the old link %s", async (address, ...texts) => {
+    const url = `${product().baseUrl}${filledIn(address, ids)}`
+    expect((await fetch(url)).status).toBe(200)
+    const headers = { "content-type": "application/json", origin: product().baseUrl }
+    const body = JSON.stringify({ entries: [], sentAt: RECORDED_AT.getTime() })
+    const view = await (await fetch(url, { method: "POST", headers, body })).text()
+    expect(texts.filter((text) => !view.includes(text))).toEqual([])
+  })
+
+  if (isLater)
+    it("takes the old token of the API, and finds a person by the id that its program gave", async () => {
+      const headers = { authorization: `Bearer ${ids.apiToken}` }
+      const answer = await fetch(`${product().baseUrl}/api/v1/people?externalId=oa-17`, { headers })
+      expect(await answer.json()).toMatchObject({ data: [{ name: "罗文", externalId: "oa-17" }] })
+    })
+
+  it("opens the other pages of the office that the release before it lacked, without an error", async () => {
+    const addresses = pagesFor(release).filter(
+      (address) => filledIn(address, ids) !== null && !shown.some(([seen]) => seen === address),
+    )
     const failed: string[] = []
     for (const address of addresses) {
       const answer = await open(address)
-      const page = await answer.text()
-      // An error after the first bytes leaves the status at 200, and a numbered digest in the page.
-      if (answer.status >= 500 || /digest\\?":\\?"\d/.test(page)) failed.push(address)
+      if (answer.status >= 500 || LATE_ERROR.test(await answer.text())) failed.push(address)
     }
-    expect(addresses.length).toBeGreaterThan(50)
+    expect(addresses.length).toBeGreaterThan(40)
     expect(failed).toEqual([])
   })
 
