@@ -1,10 +1,11 @@
-import { NextRequest } from "next/server"
 import NextAuth, { type AuthOptions, type Profile } from "next-auth"
 import CredentialsProvider from "next-auth/providers/credentials"
 import type { OAuthConfig } from "next-auth/providers/oauth"
 import { isStorable } from "@/lib/kernel/storable"
 import { secureCookies } from "./base-url"
 import { accountNamed, identityProvider } from "./identity-provider"
+import { log } from "./log"
+import { nextRequestOf } from "./next-request"
 import { logProviderError, oidcClientOptions } from "./oidc"
 import { appSecret } from "./secret"
 import { idleSeconds, nowSeconds, SESSION_COOKIE, sessionCookieOptions } from "./session-token"
@@ -65,6 +66,12 @@ function oidcProvider(desk: SignInDesk): OAuthConfig<Record<string, unknown>>[] 
   ]
 }
 
+/** next-auth would log nothing, and would send the error's own words to the visitor. */
+function failSignIn(error: unknown): never {
+  log.error("sign_in_failed", { error })
+  throw new Error("server_failed")
+}
+
 /** The next-auth configuration. Office networks may use plain http: then cookies are not limited to https. */
 function authOptions(desk: SignInDesk): AuthOptions {
   return {
@@ -85,7 +92,7 @@ function authOptions(desk: SignInDesk): AuthOptions {
             code: String(given?.code ?? "").slice(0, 100),
           }
           if (!isStorable(form.loginName)) return null
-          const answer = await desk.open(form, await thisVisitor())
+          const answer = await desk.open(form, await thisVisitor()).catch(failSignIn)
           // The form finds it in the address it is answered with (app/(auth)/sign-in-request.ts).
           if (typeof answer === "string") throw new Error(answer)
           if (answer) await rememberVisitor(answer.device)
@@ -110,7 +117,5 @@ function authOptions(desk: SignInDesk): AuthOptions {
 
 /** The handler of app/api/auth: sign-in and sign-out. */
 export const authHandler =
-  (desk: SignInDesk) => (request: Request, context: { params: Promise<{ nextauth: string[] }> }) => {
-    const asked = request instanceof NextRequest ? request : new NextRequest(request)
-    return NextAuth(asked as never, context as never, authOptions(desk)) as Promise<Response>
-  }
+  (desk: SignInDesk) => (request: Request, context: { params: Promise<{ nextauth: string[] }> }) =>
+    NextAuth(nextRequestOf(request) as never, context as never, authOptions(desk)) as Promise<Response>

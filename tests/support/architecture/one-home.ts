@@ -28,6 +28,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     home: "lib/platform/db.ts",
     use: "inTransaction() or transaction()",
   },
+  {
+    copy: /new NextRequest\(|\b(new Request|fetch)\((request|req)[,)]/,
+    within: /^(app|lib)\//,
+    home: "lib/platform/next-request.ts",
+    use: "nextRequestOf(): Node.js 24 cannot copy the proxy that a route handler is given",
+  },
   { copy: /[`']notice:/, home: "lib/notices/rules/mail-key.ts", use: "noticeRound()" },
   { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/events/policy.ts", use: "authorsOf()" },
   {
