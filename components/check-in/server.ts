@@ -4,6 +4,9 @@ import type { DoorSession } from "./session"
 /** A network that takes longer counts as down (milliseconds). */
 const PATIENCE = 15_000
 
+/** The server was reached, and answered with an error. */
+class ServerError extends Error {}
+
 /** Posts to the server. Rejects unless it answers with a value or refuses the device or its code. */
 export async function postFromDoor<T>(what: "sync" | "pair", body: unknown): Promise<Outcome<T>> {
   const end = new AbortController()
@@ -16,7 +19,7 @@ export async function postFromDoor<T>(what: "sync" | "pair", body: unknown): Pro
     })
     if (response.ok) return accept((await response.json()) as T)
     if (response.status === 401) return refuse((await response.json()) as Refusal)
-    throw new Error(`status ${response.status}`)
+    throw new ServerError(`status ${response.status}`)
   } finally {
     clearTimeout(timer)
   }
@@ -27,9 +30,11 @@ export async function pairBrowser(
   session: DoorSession,
   code: string,
   meetingId = "",
-): Promise<"" | "wrong" | "wait" | "unreachable"> {
-  const paired = await postFromDoor("pair", { code }).catch(() => null)
-  if (!paired) return "unreachable"
+): Promise<"" | "wrong" | "wait" | "unreachable" | "failed"> {
+  const paired = await postFromDoor("pair", { code }).catch((error: unknown) =>
+    error instanceof ServerError ? ("failed" as const) : ("unreachable" as const),
+  )
+  if (typeof paired === "string") return paired
   if (!paired.ok) return paired.refusal.code === "too_many_requests" ? "wait" : "wrong"
   await session.end("starting")
   await session.open(meetingId)

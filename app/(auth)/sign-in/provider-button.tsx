@@ -12,18 +12,18 @@ type Props = { name: string; next: string; error: string | null }
 export function ProviderButton({ name, next, error }: Props) {
   const t = useTranslations("accounts.provider")
   const [busy, setBusy] = useState(false)
-  const [unreachable, setUnreachable] = useState(false)
+  const [problem, setProblem] = useState<"unreachable" | "serverFailed" | null>(null)
 
   async function go() {
     setBusy(true)
     const address = await providerAddress(next)
-    if (address) window.location.assign(address)
+    if (address instanceof URL) window.location.assign(address)
     else {
       setBusy(false)
-      setUnreachable(true)
+      setProblem(address === "failed" ? "serverFailed" : "unreachable")
     }
   }
-  const trouble = unreachable ? "unreachable" : error === "AccessDenied" ? "noAccount" : error ? "failed" : null
+  const trouble = problem ?? (error === "AccessDenied" ? "noAccount" : error ? "failed" : null)
   return (
     <div className="mt-4 grid gap-3">
       {trouble ? <Callout tone="seal" title={t(trouble)} /> : null}

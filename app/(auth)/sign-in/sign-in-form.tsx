@@ -29,7 +29,7 @@ export function SignInForm({ next }: { next: string }) {
     }
     setBusy(false)
     setAnswer(result)
-    if (result !== "unreachable") setAsksCode(result !== "refused")
+    if (result !== "unreachable" && result !== "failed") setAsksCode(result !== "refused")
     const again = form.current?.elements.namedItem(result === "code_wrong" ? "code" : "password")
     if (again instanceof HTMLInputElement) again.select()
   }
