@@ -19,6 +19,8 @@ export async function register(): Promise<void> {
     takeShortCut((await import("./lib/materials/store/picture")).pictureShortCut)
     const { collectWhenIdle } = await import("./lib/platform/idle-memory")
     collectWhenIdle()
+    // The server that `huiwu doctor` starts for a moment must send, erase and seal nothing.
+    if (process.env.HUIWU_DOCTOR_TRIAL) return
     const { startJobs } = await import("./lib/jobs/store")
     startJobs()
   }

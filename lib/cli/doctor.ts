@@ -4,26 +4,19 @@ import { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
 import { printFontFiles } from "@/lib/platform/fonts"
 import { LATE_BACKUP } from "@/lib/platform/health"
-import { reasonOf } from "@/lib/platform/log"
 import { refuseNewer } from "@/lib/platform/migrate"
-import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { appliedMigrations, knownMigrations } from "@/lib/platform/schema-version"
 import { keyFingerprint, keyPlace } from "./backup-key"
 import { isBuilt } from "./build"
 import { type OpenDatabase, onDatabase, visitDatabase } from "./database"
+import { accounts } from "./doctor/accounts"
+import { bad, type Finding, failure, fine, note } from "./doctor/finding"
+import { signIn } from "./doctor/sign-in"
 import { type Options, options } from "./options"
+import { sessionSecret } from "./secret"
 
-type Finding = { readonly ok: boolean | "note" | "warning"; readonly zh: string; readonly en: string }
-
-/** An error as text for the operator, in both languages. */
-const failure = (error: unknown, zh: string, en: string): Finding =>
-  error instanceof LauncherError
-    ? { ok: false, zh: error.zh, en: error.en }
-    : { ok: false, zh: `${zh}：${reasonOf(error)}`, en }
-
-const fine = (zh: string, en: string): Finding => ({ ok: true, zh, en })
-const bad = (zh: string, en: string): Finding => ({ ok: false, zh, en })
-const note = (zh: string, en: string): Finding => ({ ok: "note", zh, en })
+const hasSecret = ({ data }: Options): boolean =>
+  Boolean(process.env.NEXTAUTH_SECRET) || existsSync(path.join(data, "secret"))
 
 function machine(data: string): Finding[] {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
@@ -77,8 +70,7 @@ async function backups(client: Client): Promise<Finding> {
 
 /** Warns until somebody has confirmed that the key of back-ups is kept elsewhere. A warning leaves the exit code at 0. */
 async function keyOfBackups(asked: Options, url: string): Promise<Finding[]> {
-  const hasSecret = Boolean(process.env.NEXTAUTH_SECRET) || existsSync(path.join(asked.data, "secret"))
-  const fingerprint = hasSecret && keyFingerprint(asked)
+  const fingerprint = hasSecret(asked) && keyFingerprint(asked)
   if (!fingerprint) return []
   const kept = await onDatabase(url, async () => {
     if (asked.keyKept) {
@@ -156,8 +148,8 @@ async function database({ url, embedded, which }: OpenDatabase, asked: Options):
     )
     if (failures > 0) findings.push(note(`${failures} 封邮件发送失败`, `${failures} messages were given up`))
     findings.push(await backups(client), ...(await keyOfBackups(asked, url)))
-    const users = await count(client, `SELECT count(*) AS n FROM "User"`)
-    if (users === 0) findings.push(note("尚无账号", "no accounts yet: huiwu claim"))
+    findings.push(await accounts(client, hasSecret(asked) ? sessionSecret(asked.data) : null))
+    findings.push(await signIn(asked, url, hasSecret(asked)))
     return findings
   } catch (error) {
     return [failure(error, "数据库不可用", "the database cannot be used")]

@@ -36,7 +36,7 @@ export function readTls(key: string | undefined, cert: string | undefined): Tls 
 }
 
 /** The address under which this machine reaches its own server. */
-const ownAddress = ({ host, port, tls }: Place): string => {
+export const ownAddress = ({ host, port, tls }: Place): string => {
   const at = !host || host === "0.0.0.0" || host === "::" ? LOOPBACK : host.includes(":") ? `[${host}]` : host
   return `${tls ? "https" : "http"}://${at}:${port}`
 }

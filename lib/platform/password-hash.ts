@@ -28,6 +28,9 @@ export async function hashPassword(password: string): Promise<string> {
   return ["scrypt", COST.N, COST.r, COST.p, salt.toString("base64url"), key.toString("base64url")].join("$")
 }
 
+/** Whether any password could match this text. */
+export const isPasswordHash = (stored: string): boolean => /^scrypt(?:\$\d+){3}(?:\$[\w-]+){2}$/.test(stored)
+
 /** True when the password matches the hash. Compares in constant time. False for a malformed hash. */
 export async function passwordMatches(password: string, stored: string): Promise<boolean> {
   const [scheme, N, r, p, salt, hash] = stored.split("$")

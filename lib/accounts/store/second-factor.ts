@@ -67,6 +67,9 @@ export async function enableSecondFactor(
 
 type WithFactor = { readonly id: string; readonly secondFactor: string | null }
 
+/** False when the second factor was stored under another secret: then neither its codes nor its recovery codes work. */
+export const isReadableFactor = (secondFactor: string): boolean => unseal(secondFactor, LABEL) !== null
+
 /** Checks a code of the app or a recovery code, and uses it up: neither works twice, also when tried twice at once. */
 export async function spendCode(user: WithFactor, typed: string): Promise<boolean> {
   const secret = user.secondFactor && unseal(user.secondFactor, LABEL)
