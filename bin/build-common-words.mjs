@@ -5,6 +5,9 @@
  *
  *   npm pack @zxcvbn-ts/language-common@4.2.0 && tar xzf zxcvbn-ts-language-common-4.2.0.tgz
  *   node bin/build-common-words.mjs package/src/passwords.json
+ *
+ * The package is not in the lock file, so the bill of materials takes it from this line:
+ * @source @zxcvbn-ts/language-common@4.2.0 MIT sha512-LPcIu73i+ZV2fYPRDAd/JfaBblFUMVXSjupxkr0NU04wViVkYuzZ6ncw6pDgUdm7MMM5llMMzkbzhKrwXgv1tg==
  */
 import { createHash } from "node:crypto"
 import { readFileSync, writeFileSync } from "node:fs"

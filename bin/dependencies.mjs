@@ -28,7 +28,7 @@ const ALLOWED = new Set([
 ])
 
 /** Packages that state no licence in their package.json, or not which one; docs/dependencies.md says more. */
-const STATED_ELSEWHERE = { buffers: "none stated", duck: "BSD-2-Clause", "seq-queue": "MIT" }
+const STATED_ELSEWHERE = JSON.parse(read("lib/cli/bundle/licences.json"))
 
 /** True for "MIT", "(MIT OR GPL-3.0-or-later)" and "Apache-2.0 AND MIT". */
 function isAllowed(licence) {

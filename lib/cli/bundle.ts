@@ -17,7 +17,8 @@ import { parseArgs } from "node:util"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
 import { isBuilt, needsSources } from "./build"
-import { filesOfProduct, packageAt, runtimePackages } from "./bundle/contents"
+import { BILL, writeBill } from "./bundle/bill"
+import { filesOfProduct, runtimePackages } from "./bundle/contents"
 
 const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`
 
@@ -32,37 +33,12 @@ function place(from: string, to: string): number {
   return lstatSync(to).size
 }
 
-type Bill = { components: { name: string; version: string }[]; dependencies: unknown }
-
-/** The packages in the bundle, in the form that other programs read (CycloneDX). */
-function billOfMaterials(root: string, packages: readonly string[]): string {
-  const npm = process.platform === "win32" ? "npm.cmd" : "npm"
-  const args = ["sbom", "--sbom-format", "cyclonedx", "--package-lock-only"]
-  const made = spawnSync(npm, args, {
-    cwd: root,
-    encoding: "utf8",
-    maxBuffer: 1e9,
-    shell: process.platform === "win32",
-  })
-  if (made.status !== 0)
-    throw new LauncherError("未能生成软件物料清单（npm sbom）。", `npm sbom failed: ${made.stderr}`)
-  const { dependencies: _, ...bill } = JSON.parse(made.stdout) as Bill
-  const packed = new Set(
-    packages.map((folder) => {
-      const { name, version } = packageAt(root, folder)
-      return `${name}@${version}`
-    }),
-  )
-  const components = bill.components.filter(({ name, version }) => packed.has(`${name}@${version}`))
-  return `${JSON.stringify({ ...bill, components }, null, 2)}\n`
-}
-
 /** Puts the running parts of the product into `folder`, which must not exist yet. Returns their size in bytes. */
 function assemble(root: string, folder: string): number {
   const packages = runtimePackages(root)
   const files = filesOfProduct(root, packages)
   const size = files.reduce((sum, file) => sum + place(path.join(root, file), path.join(folder, file)), 0)
-  writeFileSync(path.join(folder, "sbom.cdx.json"), billOfMaterials(root, packages))
+  writeBill(root, path.join(folder, BILL), { copied: packages, declared: [] })
   return size
 }
 
@@ -74,16 +50,20 @@ async function checksum(file: string): Promise<string> {
 
 /**
  * `huiwu bundle [--folder DIR] [FILE.tar.gz]`: the built product with everything it needs to run on this kind of machine, for
- * networks without a package registry. `--folder` leaves it unpacked.
+ * networks without a package registry. `--folder` leaves it unpacked. `--sbom FILE` writes only its bill of materials.
  */
 export async function run(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
     allowPositionals: true,
-    options: { folder: { type: "string" } },
+    options: { folder: { type: "string" }, sbom: { type: "string" } },
   })
   const root = productRoot()
   needsSources()
+  if (values.sbom) {
+    writeBill(root, values.sbom, { copied: runtimePackages(root), declared: [] })
+    return 0
+  }
   if (!isBuilt())
     throw new LauncherError("程序尚未构建，请先运行 npm run build。", "Not built yet; run npm run build first.")
   const name = `huiwu-${process.platform}-${process.arch}`

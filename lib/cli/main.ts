@@ -207,6 +207,7 @@ function help(): string {
     "  --key FILE         备份口令所在的文件（默认数据目录的 secret） file with the passphrase of backups (default: secret)",
     "  --plain            备份不加密 backups without encryption",
     "  --key-kept         doctor：确认备份密钥已另行保管 doctor: confirm that a copy of the backups' key is kept elsewhere",
+    "  --sbom FILE        bundle：仅生成软件物料清单 bundle: write only the bill of materials (CycloneDX)",
   ]
   return ["用法 Usage: huiwu <command> [options]", "", ...rows, "", ...options].join("\n")
 }

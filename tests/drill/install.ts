@@ -103,6 +103,8 @@ async function installed(way: string, folder: string, source: string): Promise<B
   mkdirSync(folder)
   writeFileSync(path.join(folder, "package.json"), "{}")
   run(folder, "npm", "install", "--no-audit", "--no-fund", source)
+  const bill = path.join(folder, "node_modules/huiwu/dist/sbom.cdx.json")
+  if (!readFileSync(bill, "utf8").includes('"pkg:npm/next@')) throw new Error(`${bill} does not list Next`)
   const files = (): string[] => readdirSync(path.join(folder, "node_modules"), { recursive: true, encoding: "utf8" })
   const before = new Set(files())
   const megabytes = (Number.parseInt(run(folder, "du", "-sk", "node_modules"), 10) * 1024) / 1e6

@@ -22,9 +22,12 @@ const OWN = [
   "tsconfig.json",
 ] as const
 
+/** What packages bring along and no code of the product loads: types, and the compilers of Next and of next-intl. */
+const NEVER_LOADED = [/^@types\//, /^@next\/swc-/, "@parcel/watcher", "@swc/core"]
+
 /** Dependencies that are only there to build: what pages need of them is part of the built product. */
 const TO_BUILD = [
-  /^@types\//,
+  ...NEVER_LOADED,
   "@base-ui/react",
   "@csstools/postcss-cascade-layers",
   "@fontsource-variable/noto-sans-sc",
@@ -38,13 +41,9 @@ const TO_BUILD = [
   "tsx",
   "typescript",
   "zxing-wasm",
-  // The compilers of Next and of next-intl.
-  /^@next\/swc-/,
-  "@parcel/watcher",
-  "@swc/core",
 ]
 
-/** Packages that only tests and checks use. One that is missing here makes the bundle larger, and does no other harm. */
+/** Packages that only tests, checks and scripts use. One that is missing here makes the bundle larger, and does no other harm. */
 const TO_TEST = [
   "@biomejs/biome",
   "@flatten-js/interval-tree",
@@ -62,7 +61,9 @@ const TO_TEST = [
   "oidc-provider",
   "oxc-parser",
   "playwright-core",
+  "postcss",
   "smtp-server",
+  "standardwebhooks",
   "unpdf",
   "vitest",
   "xmllint-wasm",
@@ -96,6 +97,8 @@ const FONTS = "node_modules/@expo-google-fonts/"
 
 const isOne = (name: string, list: readonly (string | RegExp)[]): boolean =>
   list.some((pattern) => (typeof pattern === "string" ? pattern === name : pattern.test(name)))
+
+export const isNeverLoaded = (name: string): boolean => isOne(name, NEVER_LOADED)
 
 type Package = {
   readonly name: string

@@ -1,5 +1,6 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import path from "node:path"
+import { BILL, writeBill } from "./bill"
 import { filesOfProduct, packageAt, runtimePackages } from "./contents"
 
 /** The built server reaches some packages through links in this folder, named like "pg-587764f78a6c7a9c". */
@@ -11,7 +12,8 @@ const LINKS = ".next/node_modules/"
  */
 export function writePackage(root: string, folder: string): void {
   const { dependencies, optionalDependencies } = packageAt(root, "")
-  const packages = runtimePackages(root, Object.keys({ ...dependencies, ...optionalDependencies }))
+  const declared = Object.keys({ ...dependencies, ...optionalDependencies })
+  const packages = runtimePackages(root, declared)
   const files = filesOfProduct(root, packages)
   // An archive of npm cannot hold links, so the server's files are given the packages' own names.
   const linked = files.filter((file) => file.startsWith(LINKS)).map((file) => file.slice(LINKS.length))
@@ -24,4 +26,5 @@ export function writePackage(root: string, folder: string): void {
     if (/^\.next\/server\/.*\.js$/.test(file)) writeFileSync(to, withOwnNames(readFileSync(from, "utf8")))
     else copyFileSync(from, to)
   }
+  writeBill(root, path.join(folder, BILL), { copied: packages, declared })
 }

@@ -25,7 +25,7 @@ test("the bundle starts in an empty place with Node alone, and is small", async 
     components: { name: string }[]
   }
   const names = bill.components.map(({ name }) => name)
-  expect(names).toContain("next")
+  expect(names).toEqual(expect.arrayContaining(["next", "@base-ui/react"]))
   expect(names).not.toContain("typescript")
 
   const port = String(await freePort())
