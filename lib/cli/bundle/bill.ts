@@ -17,7 +17,7 @@ type Part = {
   readonly licence: string | null
   readonly integrity: string | undefined
   readonly form: Form
-  /** A program for one kind of machine, of which npm installs only the fitting one. */
+  /** npm installs it only on some kinds of machine. */
   readonly isAlternative?: boolean
 }
 
@@ -60,15 +60,17 @@ function refuseUnlocked(root: string, lock: Lock, copied: readonly string[]): vo
 export function componentsOf(root: string, { copied, declared }: Packed): Component[] {
   const lock = readLock(root)
   refuseUnlocked(root, lock, copied)
+  const isForOneSystem = (folder: string): boolean => Boolean(lock.get(folder)?.os ?? lock.get(folder)?.cpu)
+  const everywhere = withDependencies(lock, declared, isForOneSystem)
   const partsOf = (form: Form, folders: readonly string[]): Part[] =>
     folders.map((folder) => {
-      const { name = nameAt(folder), version, integrity, os, cpu } = lockedAt(lock, folder)
-      const isAlternative = form === "installed" && Boolean(os || cpu)
+      const { name = nameAt(folder), version, integrity } = lockedAt(lock, folder)
+      const isAlternative = form === "installed" && !everywhere.includes(folder)
       return { name, version, integrity, licence: licenceAt(lock, folder), form, isAlternative }
     })
   // Programs for one kind of machine cannot be compiled into anything.
   const inlined = (names: Iterable<string>): string[] =>
-    withDependencies(lock, names, isNeverLoaded).filter((folder) => !lock.get(folder)?.os && !lock.get(folder)?.cpu)
+    withDependencies(lock, names, (folder) => isForOneSystem(folder) || isNeverLoaded(nameAt(folder)))
   const data = dataPackages(root)
   const parts = [
     ...partsOf("files", copied),

@@ -46,11 +46,15 @@ function folderOf(lock: Lock, from: string, name: string): string | null {
 }
 
 /** The folders of the named packages and of all that they need, on any system. Names that the lock file lacks are passed over. */
-export function withDependencies(lock: Lock, names: Iterable<string>, isLeftOut: (name: string) => boolean): string[] {
+export function withDependencies(
+  lock: Lock,
+  names: Iterable<string>,
+  isLeftOut: (folder: string) => boolean,
+): string[] {
   const found = new Set<string>()
   const visit = (from: string, name: string): void => {
-    const folder = isLeftOut(name) ? null : folderOf(lock, from, name)
-    if (!folder || found.has(folder)) return
+    const folder = folderOf(lock, from, name)
+    if (!folder || found.has(folder) || isLeftOut(folder)) return
     found.add(folder)
     const { dependencies, optionalDependencies, peerDependencies, peerDependenciesMeta } = lockedAt(lock, folder)
     const peers = Object.keys(peerDependencies ?? {}).filter((peer) => !peerDependenciesMeta?.[peer]?.optional)

@@ -58,13 +58,15 @@ const SMALL_PRODUCT = {
       "node_modules/table": locked(),
       "node_modules/copied": locked(),
       "node_modules/native": locked({ license: "Apache-2.0", optionalDependencies: { "native-mac": "1" } }),
-      "node_modules/native-mac": locked({ license: undefined, os: ["darwin"] }),
+      "node_modules/native-mac": locked({ license: undefined, os: ["darwin"], dependencies: { shim: "1" } }),
+      "node_modules/shim": locked(),
     },
   }),
   "node_modules/copied/package.json": '{ "version": "1.0.0" }',
   "app/style.css": '@import "styles";',
   "components/menu.tsx": 'import type { Shape } from "shapes"\nimport {\n  Menu,\n} from "@ui/menu/root"',
   "lib/later.ts": 'export const later = () => import("lazy")',
+  "lib/picture.ts": 'import native from "native"',
   "bin/build-table.mjs": 'import table from "table"',
 }
 const PACKED = { copied: ["node_modules/copied"], declared: ["native"] }
@@ -78,6 +80,7 @@ test("a package is listed as soon as a source imports it, with the versions of w
     "pkg:npm/lazy@1.0.0 compiled",
     "pkg:npm/native-mac@1.0.0 installed",
     "pkg:npm/native@1.0.0 installed",
+    "pkg:npm/shim@1.0.0 installed",
     "pkg:npm/styles@1.0.0 compiled",
     "pkg:npm/table@1.0.0 data",
   ])
@@ -85,7 +88,8 @@ test("a package is listed as soon as a source imports it, with the versions of w
     licenses: [{ expression: "MIT AND ISC" }],
     hashes: [{ alg: "SHA-512", content: "dead" }],
   })
-  expect(components[4]).toMatchObject({ scope: "optional", licenses: [{ license: { id: "Apache-2.0" } }] })
+  expect(components.filter(({ scope }) => scope === "optional").map(({ name }) => name)).toEqual(["native-mac", "shim"])
+  expect(components[4]).toMatchObject({ licenses: [{ license: { id: "Apache-2.0" } }] })
 })
 
 test("no list is made of installed files that the lock file does not describe", () => {
