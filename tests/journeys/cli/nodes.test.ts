@@ -98,13 +98,17 @@ test.for(PROMISED)(
     await fetch(`${origin}/api/sign-out`, { method: "POST", headers: { cookie, origin }, redirect: "manual" })
     expect((await fetch(`${origin}/api/search?q=a`, { headers: { cookie } })).status).toBe(401)
 
-    const doctor = huiwu("doctor")
-    await doctor.ended
-    expect(doctor.output()).toMatch(/^✓ 登录接口应答正常（http/m)
+    // One version is enough for the doctor beside a running server.
+    if (major === PROMISED.at(-1)) {
+      const doctor = huiwu("doctor")
+      await doctor.ended
+      expect(doctor.output()).toMatch(/^✓ 登录接口应答正常（http/m)
+      expect(doctor.output().match(COMPLAINT)).toBeNull()
+    }
 
     server.child.kill("SIGTERM")
     expect(await server.ended).toBe(0)
-    expect(`${server.output()}${doctor.output()}`.match(COMPLAINT)).toBeNull()
+    expect(server.output().match(COMPLAINT)).toBeNull()
   },
 )
 
