@@ -28,7 +28,13 @@ async function installation(node: string) {
   const port = await freePort()
   const client = new Client({ connectionString: database.url })
   await client.connect()
-  const env = { PATH: process.env.PATH, ...inject("sampleSettings"), DATABASE_URL: database.url, HUIWU_DATA: data }
+  const env = {
+    PATH: process.env.PATH,
+    NODE_OPTIONS: "--trace-warnings",
+    ...inject("sampleSettings"),
+    DATABASE_URL: database.url,
+    HUIWU_DATA: data,
+  }
   const runs: Run[] = []
   onTestFinished(async () => {
     for (const { child } of runs) child.kill("SIGTERM")
@@ -108,7 +114,7 @@ test.for(PROMISED)(
 
     server.child.kill("SIGTERM")
     expect(await server.ended).toBe(0)
-    expect(server.output().match(COMPLAINT)).toBeNull()
+    expect(server.output().match(COMPLAINT), server.output()).toBeNull()
   },
 )
 
