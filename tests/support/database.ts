@@ -1,8 +1,6 @@
-import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest"
-import { closeDb } from "@/lib/platform/db"
+import { afterAll, afterEach, beforeAll, beforeEach, expect, inject } from "vitest"
 import { fieldsWithoutWords } from "./audit-words"
-import { makeDatabase } from "./clone"
-import type { TestDatabase } from "./clone-database"
+import { cloneDatabase, TEMPLATE, type TestDatabase } from "./clone-database"
 import { ask } from "./whole-state"
 
 const AUDITED = 'SELECT DISTINCT before, after FROM "AuditEntry"'
@@ -41,11 +39,11 @@ export function freshDatabase({ forEachTest = false } = {}): void {
   const before: (work: () => Promise<void>) => void = forEachTest ? beforeEach : beforeAll
   const after: typeof before = forEachTest ? afterEach : afterAll
   before(async () => {
-    made = await makeDatabase()
+    // Under the same name as the last one, so that the process keeps its client, and the client its compiled queries.
+    made = await cloneDatabase(inject("databaseServer"), `t_${process.pid}`, TEMPLATE)
     process.env.DATABASE_URL = made.programUrl
   })
   after(async () => {
-    await closeDb()
     delete process.env.DATABASE_URL
     const entries = await asOwner(AUDITED).finally(() => made?.drop())
     const hidden = new Set(entries.flatMap(({ before, after }) => fieldsWithoutWords(before, after)))

@@ -1,42 +1,23 @@
-import path from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { loadBackup } from "@/lib/cli/backup-load"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
 import { knownMigrations } from "@/lib/platform/schema-version"
-import { readSources } from "@/tests/support/architecture/scan"
 import { makeDatabase } from "@/tests/support/clone"
 import { product, startProduct } from "@/tests/support/product"
-import { surfaceShape } from "@/tests/support/releases/compare"
-import {
-  accessOf,
-  backupOf,
-  filledIn,
-  RECORDED_AT,
-  RELEASES,
-  readRecord,
-  releaseBefore,
-  releasesAfter,
-} from "@/tests/support/releases/recorded"
+import { accessOf, backupOf, filledIn, RECORDED_AT, RELEASES, releasesAfter } from "@/tests/support/releases/recorded"
+import { pageRoutes } from "@/tests/support/routes/page-addresses"
 
-const PAGES = [...readSources(path.join(import.meta.dirname, "../../.."), ["app/(office)"]).keys()]
-  .filter((file) => file.endsWith("/page.tsx"))
-  .map((file) => file.replace(/^app|\/\([^)]*\)|\/page\.tsx$/g, ""))
+/** The office's pages, with the names under which the records hold their ids. */
+const PAGES = pageRoutes("app/(office)").map((address) =>
+  address
+    .replace("/suggestions/items/[itemId]", "/suggestions/items/[suggestionId]")
+    .replace("/veterans/people/[personId]", "/veterans/people/[veteranId]")
+    .replace("/visits/[eventId]", "/visits/[visitId]"),
+)
 const EVENT = "/events/[eventId]"
 
 /** An error after the first bytes leaves the status at 200, and a numbered digest in the page. */
 const LATE_ERROR = /digest\\?":\\?"\d/
-
-/** A page takes long to open. Those that an earlier release had are opened on its back-up, which has gone through more migrations. */
-function pagesFor(release: string): string[] {
-  const before = releaseBefore(release)
-  const earlier = before ? readRecord(before, "commands.json", surfaceShape) : {}
-  return PAGES.filter((address) => !(`methods of ${address.replace(/\[\w+\]/g, "[]")}` in earlier)).map((address) =>
-    address
-      .replace("/suggestions/items/[itemId]", "/suggestions/items/[suggestionId]")
-      .replace("/veterans/people/[personId]", "/veterans/people/[veteranId]")
-      .replace("/visits/[eventId]", "/visits/[visitId]"),
-  )
-}
 
 /** What was stored, and where it must be seen again. */
 const SHOWN: readonly (readonly [address: string, ...texts: string[]])[] = [
@@ -163,8 +144,8 @@ describe.each(RELEASES)("a server on the back-up of %s", (release) => {
       expect(await answer.json()).toMatchObject({ data: [{ name: "罗文", externalId: "oa-17" }] })
     })
 
-  it("opens the other pages of the office that the release before it lacked, without an error", async () => {
-    const addresses = pagesFor(release).filter(
+  it("opens every other page of the office without an error", async () => {
+    const addresses = PAGES.filter(
       (address) => filledIn(address, ids) !== null && !shown.some(([seen]) => seen === address),
     )
     const failed: string[] = []
@@ -172,7 +153,7 @@ describe.each(RELEASES)("a server on the back-up of %s", (release) => {
       const answer = await open(address)
       if (answer.status >= 500 || LATE_ERROR.test(await answer.text())) failed.push(address)
     }
-    expect(addresses.length).toBeGreaterThan(40)
+    expect(addresses.length).toBeGreaterThan(100)
     expect(failed).toEqual([])
   })
 

@@ -21,10 +21,6 @@ const EARLIEST = ["e991d55", "62881751"] as const
 export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>
   RELEASES.filter((name) => !EARLIEST.slice(0, EARLIEST.indexOf(release) + 1).some((early) => early === name))
 
-/** The last of the earliest releases that came before one. */
-export const releaseBefore = (release: string): string | undefined =>
-  EARLIEST.findLast((early) => releasesAfter(early).includes(release))
-
 /** What scripts written for a release must set (docs/upgrading.md). */
 export const SETTINGS_FOR: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   e991d55: { HUIWU_OUTPUT_VERSION: "1" },
