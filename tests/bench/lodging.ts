@@ -2,6 +2,7 @@ import { allocate } from "@/lib/lodging/rules/allocate"
 import { prover } from "../support/lodging/highs"
 import { anyProblem, guest, type Problem, scoreOf, sessionProblem } from "../support/lodging/problems"
 import { type BenchLine, ms } from "./line"
+import { commandGrowth } from "./lodging/growth"
 import { timed, warm } from "./timed"
 
 const SMALL_CASES = 20
@@ -58,5 +59,6 @@ export async function bench(): Promise<BenchLine[]> {
   ]
   const late = warm(() => ({ ...large, guests }), solve)
   const note = `${scoreOf({ ...large, guests }, late.value)?.moved} moved`
-  return [first, second, ms("Beds for 3,000 people: one late change", late.ms, 100, note), ...(await besideOptimum())]
+  const change = ms("Beds for 3,000 people: one late change", late.ms, 100, note)
+  return [first, second, change, await commandGrowth(), ...(await besideOptimum())]
 }

@@ -3,14 +3,14 @@ import type { Allocation, Guest, GuestRoom } from "../schema/allocation"
 import { type Board, boardOf, fits, put, remember } from "./allocate/board"
 import { fewestLeftOut } from "./allocate/bound"
 import { type Draw, fillFloors } from "./allocate/floors"
-import { gather, isSettled } from "./allocate/gather"
+import { gather, isSettled, MOST_COUNTED } from "./allocate/gather"
 import { pack } from "./allocate/pack"
 import { squeeze } from "./allocate/squeeze"
 
 /** Work that the search may spend: on any problem, and on each guest who is not in a room yet. */
 const WORK = { pack: 400_000, packEach: 12_000, squeeze: 350_000, gather: 100_000, gatherEach: 6000, mostEach: 14_000 }
-/** More guests than this get no more work. */
-const MOST_COUNTED = 1200
+/** More guests than this do not make the search wait longer for the next floor that it saves. */
+const MOST_AWAITED = 5000
 const FEW = 80
 const ROUNDS = 3
 
@@ -31,6 +31,7 @@ function keepRooms(board: Board): void {
 /** Lodges those who wait. A search for a few can end in a dead end, and is cheap, so it begins again several times. */
 function search(board: Board, draw: Draw): void {
   const open = board.waiting.length
+  const counted = Math.min(open, MOST_COUNTED)
   const begin = remember(board, board.guests)
   const rounds = board.guests.length > FEW ? 1 : ROUNDS
   let fewest = -1
@@ -40,20 +41,11 @@ function search(board: Board, draw: Draw): void {
     fillFloors(board, board.waiting, board.floors, round > 0 ? draw : undefined)
     if (board.waiting.length > 0) {
       if (fewest < 0) fewest = fewestLeftOut(board)
-      pack(
-        board,
-        Math.max(fewest, round > 1 ? best.leftOut : 0),
-        WORK.pack + WORK.packEach * Math.min(open, MOST_COUNTED),
-        draw,
-      )
+      pack(board, Math.max(fewest, round > 1 ? best.leftOut : 0), WORK.pack + WORK.packEach * counted, draw)
     }
-    const patience = WORK.gather * (board.moved > 0 && rounds === 1 ? 4 : 1) + WORK.gatherEach * open
-    gather(
-      board,
-      rounds > 1 ? patience / 2 : patience,
-      4 * WORK.gather + patience + WORK.mostEach * Math.min(open, MOST_COUNTED),
-      draw,
-    )
+    const patience =
+      WORK.gather * (board.moved > 0 && rounds === 1 ? 4 : 1) + WORK.gatherEach * Math.min(open, MOST_AWAITED)
+    gather(board, rounds > 1 ? patience / 2 : patience, 4 * WORK.gather + patience + WORK.mostEach * counted, draw)
     if (rounds > 1 && open === board.guests.length) squeeze(board, WORK.squeeze, draw)
     // The search only tries some rooms, and must not have overlooked a free bed.
     fillFloors(board, board.waiting, board.floors)

@@ -74,6 +74,12 @@ export function sessionProblem(seed: number, guests: number, rooms: number): Pro
   }
 }
 
+/** A session that fills twin rooms to the last bed on every night. The number of guests must be even. */
+export function fullSession(seed: number, count: number): Problem {
+  const { guests, rooms } = sessionProblem(seed, count, count / 2)
+  return { rooms, guests: guests.map(({ id, group }, at) => guest(id, { group, sex: at % 8 < 2 ? "FEMALE" : "MALE" })) }
+}
+
 /** Everybody can be lodged, but only with every bed in use on every night. `turns`: some beds change hands during the session. */
 export function fullHouse(seed: number, count: number, turns: boolean): Problem {
   const random = randomOf(seed)

@@ -20,6 +20,9 @@ export const COST = {
   stranger: 1,
 } as const
 
+/** Walking through so many rooms costs less than keeping lists of them. Released results depend on the order of that walk. */
+const FEW_ROOMS = 600
+
 export type Floor = { readonly index: number; readonly hotel: number; readonly rooms: Spot[] }
 /** A delegation. `barred`: 1 for the floors that it may not have during one attempt. */
 export type Party = {
@@ -34,6 +37,8 @@ export type Spot = Pick<GuestRoom, "id" | "beds" | "stepFree"> & {
   readonly floor: Floor
   readonly count: Uint8Array
   readonly holder: Uint8Array
+  /** Its place in a list of `Board.spare` on each night. */
+  readonly spareAt: Int32Array
   readonly guests: Sleeper[]
 }
 
@@ -64,6 +69,8 @@ export type Board = {
   readonly floors: readonly Floor[]
   readonly nights: number
   readonly waiting: Sleeper[]
+  /** For each night, the rooms with an empty bed: those that can take a guest, and those that a single guest has. Empty for FEW_ROOMS. */
+  readonly spare: readonly { readonly open: Spot[]; readonly alone: Spot[] }[]
   leftOut: number
   moved: number
   cost: number
@@ -121,11 +128,30 @@ function addTotals(board: Board, guest: Sleeper, room: Spot, sign: 1 | -1): void
   if (guest.home && guest.home !== room) board.moved += sign
 }
 
-function addGuest(guest: Sleeper, room: Spot, sign: 1 | -1): void {
+/** The list in which the room belongs on this night, if any. */
+function spareListOf({ spare }: Pick<Board, "spare">, room: Spot, night: number): Spot[] | undefined {
+  if (spare.length === 0 || room.count[night] === room.beds || room.holder[night] === TAKEN) return undefined
+  return room.holder[night] === ALONE ? spare[night]?.alone : spare[night]?.open
+}
+
+function relist(room: Spot, night: number, from: Spot[] | undefined, to: Spot[] | undefined): void {
+  if (from === to) return
+  const last = from?.pop()
+  if (from && last && last !== room) {
+    const at = room.spareAt[night] ?? 0
+    from[at] = last
+    last.spareAt[night] = at
+  }
+  if (to) room.spareAt[night] = to.push(room) - 1
+}
+
+function addGuest(board: Board, guest: Sleeper, room: Spot, sign: 1 | -1): void {
   for (let night = guest.from; night < guest.to; night++) {
+    const listed = spareListOf(board, room, night)
     const count = (room.count[night] ?? 0) + sign
     room.count[night] = count
     room.holder[night] = count === 0 ? 0 : guest.kind
+    relist(room, night, listed, spareListOf(board, room, night))
   }
   if (!guest.party) return
   const { onFloor, inHotel } = guest.party
@@ -136,7 +162,7 @@ function addGuest(guest: Sleeper, room: Spot, sign: 1 | -1): void {
 /** The guest must wait, and fit. */
 export function put(board: Board, guest: Sleeper, room: Spot): void {
   addTotals(board, guest, room, 1)
-  addGuest(guest, room, 1)
+  addGuest(board, guest, room, 1)
   room.guests.push(guest)
   guest.room = room
   const last = board.waiting.pop()
@@ -150,7 +176,7 @@ export function takeOut(board: Board, guest: Sleeper): void {
   if (!room) return
   const last = room.guests.pop()
   if (last && last !== guest) room.guests[room.guests.indexOf(guest)] = last
-  addGuest(guest, room, -1)
+  addGuest(board, guest, room, -1)
   addTotals(board, guest, room, -1)
   guest.room = null
   guest.waitsAt = board.waiting.push(guest) - 1
@@ -183,13 +209,15 @@ export function boardOf(given: readonly Guest[], offered: readonly GuestRoom[]):
   const nightOf = new Map(days.map((day, at) => [day, at]))
   const hotels = new Map<string, number>()
   const floors = new Map<string, Floor>()
+  const spare = offered.length > FEW_ROOMS ? days.map(() => ({ open: [], alone: [] })) : []
   const rooms = offered.map(({ id, hotelId, floor: name, beds, stepFree, taken = [] }): Spot => {
     const hotel = made(hotels, hotelId, (index) => index)
     const floor = made(floors, `${hotel} ${name}`, (index) => ({ index, hotel, rooms: [] }))
     const count = new Uint8Array(days.length)
     const holder = new Uint8Array(days.length)
     for (const { arrivesOn, leavesOn } of taken) holder.fill(TAKEN, nightOf.get(arrivesOn), nightOf.get(leavesOn))
-    const room = { id, beds, stepFree, floor, count, holder, guests: [] }
+    const room = { id, beds, stepFree, floor, count, holder, spareAt: new Int32Array(days.length), guests: [] }
+    for (const night of days.keys()) relist(room, night, undefined, spareListOf({ spare }, room, night))
     floor.rooms.push(room)
     return room
   })
@@ -221,5 +249,5 @@ export function boardOf(given: readonly Guest[], offered: readonly GuestRoom[]):
     return sleeper
   })
   const totals = { leftOut: guests.length, moved: 0, cost: 0, pull: 0, blocked: 0, work: 0 }
-  return { guests, rooms, floors: [...floors.values()], nights: days.length, waiting: [...guests], ...totals }
+  return { guests, rooms, floors: [...floors.values()], nights: days.length, waiting: [...guests], spare, ...totals }
 }

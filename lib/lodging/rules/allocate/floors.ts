@@ -4,9 +4,18 @@ import { ALONE, type Board, type Floor, fits, priceOf, put, type Sleeper, type S
 /** A number from 0 up to 1. */
 export type Draw = () => number
 
+const needTheSame = (a: Sleeper, b: Sleeper): boolean =>
+  a.kind === b.kind && a.from === b.from && a.to === b.to && a.stepFree === b.stepFree && a.party === b.party
+
 /** Puts each guest into the cheapest of these rooms that they fit. Returns those who were put. */
 function fill(board: Board, guests: readonly Sleeper[], rooms: readonly Spot[]): Sleeper[] {
+  let refused: Sleeper | null = null
   return guests.filter((guest) => {
+    // The rooms only get fuller, so the answer is known. It counts as work all the same, or the search would go on for longer.
+    if (refused && needTheSame(guest, refused)) {
+      board.work += rooms.length
+      return false
+    }
     let best: Spot | null = null
     let least = Number.POSITIVE_INFINITY
     for (const room of rooms) {
@@ -17,6 +26,7 @@ function fill(board: Board, guests: readonly Sleeper[], rooms: readonly Spot[]):
       }
     }
     if (best) put(board, guest, best)
+    else refused = guest
     return best !== null
   })
 }

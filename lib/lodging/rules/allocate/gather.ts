@@ -2,6 +2,12 @@ import { type Board, COST, remember, type Sleeper, type Spot, takeOut } from "./
 import { type Draw, fillFloors } from "./floors"
 import { chooseAround, oneOf, refill } from "./refill"
 
+/** The work of the search grows more slowly beyond so many guests, and goes to those who are placed worst. */
+export const MOST_COUNTED = 1200
+
+/** Lodging a larger delegation anew would use up all the work in one step. */
+const LARGEST_PARTY = 500
+
 const add = <Item>(items: Item[], item: Item | null | undefined): void => {
   if (item && !items.includes(item)) items.push(item)
 }
@@ -46,6 +52,23 @@ function amongFloors(board: Board, guest: Sleeper, movable: readonly Sleeper[], 
 /** Those who are not simply in the room they had. */
 const movableOf = ({ guests }: Board): Sleeper[] => guests.filter(({ room, home }) => !home || room !== home)
 
+/** How many of their delegation are on a guest's floor. It is 0 for those who wait or have moved, and infinite where all are together. */
+function companyOf({ party, room, home }: Sleeper): number {
+  if (!room || home) return 0
+  const company = party?.onFloor[room.floor.index] ?? 0
+  return party && company < party.members.length ? company : Number.POSITIVE_INFINITY
+}
+
+/** Draws one guest for each MOST_COUNTED, and returns the one with the least company. */
+function straggler(movable: readonly Sleeper[], draw: Draw): Sleeper | undefined {
+  let found = oneOf(movable, draw)
+  for (let left = movable.length - MOST_COUNTED; left > 0; left -= MOST_COUNTED) {
+    const other = oneOf(movable, draw)
+    if (found && other && companyOf(other) < companyOf(found)) found = other
+  }
+  return found
+}
+
 /** Nobody has moved or waits, and each delegation has one floor. */
 export const isSettled = ({ moved, waiting, guests }: Board): boolean =>
   moved + waiting.length === 0 &&
@@ -66,10 +89,11 @@ export function gather(board: Board, patience: number, most: number, draw: Draw)
   // A few guests need a push out of a dead end. Many would only be disturbed by it.
   const kicks = Math.min(0.2, 60 / movable.length ** 2)
   while (board.work < end) {
-    const guest = oneOf(movable, draw)
+    const guest = straggler(movable, draw)
     if (!guest) break
     const before = { leftOut: board.leftOut, cost: board.cost + board.pull, work: board.work, moved: board.moved }
-    const wholeParty = guest.party !== null && onFloors < (board.work - begun) / 3
+    const isSmall = guest.party !== null && guest.party.members.length <= LARGEST_PARTY
+    const wholeParty = isSmall && onFloors < (board.work - begun) / 3
     const takeBack = wholeParty ? amongFloors(board, guest, movable, draw) : amongRooms(board, guest, draw)
     if (wholeParty) onFloors += board.work - before.work
     if (board.leftOut < best.leftOut || (board.leftOut === best.leftOut && board.cost < best.cost)) {

@@ -26,7 +26,7 @@ function step(board: Board, draw: Draw): () => void {
   const [guest] = waiting
   if (guest) {
     const stepFree = guest.stepFree && draw() < 0.8
-    if (stepFree || draw() < 0.5) chooseRoom(board, rooms, draw, (room) => room.stepFree || !stepFree)
+    if (stepFree || draw() < 0.5) chooseRoom(board.rooms, rooms, draw, (room) => room.stepFree || !stepFree)
     chooseAround(board, guest, rooms, 4, draw)
   }
   return refill(board, rooms, waiting, true, draw)

@@ -22,14 +22,22 @@ export const oneOf = <Item>(items: readonly Item[], draw: Draw): Item | undefine
 /** Primes above any number of rooms, so that steps of such a length reach every room. */
 const STRIDES = [100_003, 100_019, 100_043, 100_049, 100_057, 100_069, 100_103, 100_109]
 
-/** Adds a room to those chosen: any one for which `wanted` holds. */
-export function chooseRoom({ rooms }: Board, chosen: Spot[], draw: Draw, wanted: (room: Spot) => boolean): void {
+/** Adds a room to those chosen: any one of `rooms` for which `wanted` holds. */
+export function chooseRoom(rooms: readonly Spot[], chosen: Spot[], draw: Draw, wanted: (room: Spot) => boolean): void {
   const stride = oneOf(STRIDES, draw) ?? 1
   let at = Math.floor(draw() * rooms.length)
   for (let left = rooms.length; left > 0; left--, at = (at + stride) % rooms.length) {
     const room = rooms[at]
     if (room && wanted(room) && !chosen.includes(room)) return void chosen.push(room)
   }
+}
+
+/** Rooms among which to look for an empty bed. In a full house a walk through all would be longer than the step that it prepares. */
+function withEmptyBed(board: Board, night: number, alsoAlone: boolean, draw: Draw): readonly Spot[] {
+  const spare = board.spare[night]
+  if (!spare) return board.rooms
+  const { open, alone } = spare
+  return alsoAlone && draw() * (open.length + alone.length) < alone.length ? alone : open
 }
 
 /** Adds up to `most` rooms: some that have a bed to spare on a night of this guest, and any others. */
@@ -39,9 +47,9 @@ export function chooseAround(board: Board, guest: Sleeper, chosen: Spot[], most:
     const how = draw()
     const beyond = how < 0.35 ? ALONE : TAKEN
     const before = chosen.length
-    if (how < 0.55)
-      chooseRoom(board, chosen, draw, (room) => (room.holder[night] ?? 0) < beyond && room.count[night] !== room.beds)
-    if (chosen.length === before) chooseRoom(board, chosen, draw, () => true)
+    const hasBed = (room: Spot): boolean => (room.holder[night] ?? 0) < beyond && room.count[night] !== room.beds
+    if (how < 0.55) chooseRoom(withEmptyBed(board, night, beyond === TAKEN, draw), chosen, draw, hasBed)
+    if (chosen.length === before) chooseRoom(board.rooms, chosen, draw, () => true)
   }
 }
 
