@@ -40,11 +40,9 @@ import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { finderWeek } from "./finder-week"
 
-export const createBookingAction = formAction(
-  "booking.create",
-  createBookingAsk,
-  (actor, ask) => createBooking(actor, ask, clock.now()),
-  () => refresh(),
+/** The form leads on to the board, so it is not read again. One's own booking changes no count of the menu. */
+export const createBookingAction = formAction("booking.create", createBookingAsk, (actor, ask) =>
+  createBooking(actor, ask, clock.now()),
 )
 export const updateBookingAction = formAction(
   "booking.update",
