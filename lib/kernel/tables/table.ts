@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { oncePer } from "../recent"
 import type { Column } from "./columns"
 
 type Columns = Readonly<Record<string, Column>>
@@ -83,8 +84,9 @@ export const columnsOf = (table: Table): NamedColumn[] =>
   Object.entries(table.columns).map(([name, column]) => ({ ...column, name }))
 export const fileColumnsOf = (table: Table): NamedColumn[] => columnsOf(table).filter((column) => !column.leftOut)
 /** The columns in the file that must hold the id of a row in the same file, or null. */
-export const referencesOf = (table: Table): NamedColumn[] =>
-  fileColumnsOf(table).filter(({ refers, loose }) => refers && !loose)
+export const referencesOf = oncePer((table: Table): readonly NamedColumn[] =>
+  fileColumnsOf(table).filter(({ refers, loose }) => refers && !loose),
+)
 
 /** The tables of an event file, each after those that it refers to. */
 export function inFileOrder(tables: Tables): [name: string, table: Table][] {
