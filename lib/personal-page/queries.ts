@@ -17,9 +17,10 @@ const rowsOf = (now: Date): Prisma.Sql =>
     ),
   )}])`
 
+// The hashes are a subquery so that the planner cannot count them. Seeing only one, it would plan the statement anew each time.
 const stateOfLink = readTogether<string, { state: string }>(
   async (tx, hashes) => tx.$queryRaw`
-  ${PREPARED} SELECT ask.nth::int, one.state FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth), LATERAL (
+  ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
     SELECT md5(${OWN_STATE} || ${rowsOf(clock.now())}::text) AS state
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ask.hash AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
