@@ -22,10 +22,13 @@ const config = {
     "fontkit",
     "docx",
     "imapflow",
+    "jose",
     "mammoth",
     "nodemailer",
+    "openid-client",
     "pg",
     "tinypool",
+    "undici",
   ],
   headers: async () => [
     // Pages get their policy from proxy.ts. Nothing of ours is shown in a frame.
@@ -67,8 +70,6 @@ const config = {
     proxyClientMaxBodySize: "12mb",
     // The built server does not read source maps, and they are most of what a build writes.
     turbopackSourceMaps: process.env.NODE_ENV === "development",
-    // Only what browsers fetch is worth the time that minifying takes.
-    turbopackMinify: { server: false },
     // An office builds each version once, and writing the cache would slow that build.
     turbopackFileSystemCacheForBuild: false,
     // A page is loaded when it is first asked for: the start is quicker, and a page that nobody opens takes no memory.

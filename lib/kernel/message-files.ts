@@ -1,15 +1,19 @@
 export type Words = { [key: string]: string | Words }
 
-/** Both groups as one. Throws when they hold a message under the same key, because one of the two would be lost. */
-function joined(first: Words, second: Words, path: string): Words {
-  const both = { ...first }
-  for (const [key, added] of Object.entries(second)) {
-    const known = both[key]
-    if (known === undefined) both[key] = added
-    else if (typeof known === "object" && typeof added === "object") both[key] = joined(known, added, `${path}${key}.`)
-    else throw new Error(`two files of messages hold ${path}${key}`)
-  }
-  return both
+/** The groups as one. Throws when two hold a message under the same key, because one of them would be lost. */
+function joined(groups: readonly Words[], path: string): Words {
+  const all: Words = {}
+  const shared = new Map<string, Words[]>()
+  for (const group of groups)
+    for (const [key, added] of Object.entries(group)) {
+      const known = all[key]
+      if (known === undefined) all[key] = added
+      else if (typeof known === "object" && typeof added === "object")
+        shared.set(key, [...(shared.get(key) ?? [known]), added])
+      else throw new Error(`two files of messages hold ${path}${key}`)
+    }
+  for (const [key, inner] of shared) all[key] = joined(inner, `${path}${key}.`)
+  return all
 }
 
 /**
@@ -23,5 +27,5 @@ export function gatherWords(files: readonly (readonly [name: string, words: Word
     if (Object.keys(words).length > 0) own[name.replace(/^\.\/|\.json$/g, "")] = words
     if (typeof addsTo === "object") added.push(addsTo)
   }
-  return added.reduce((all, words) => joined(all, words, ""), own)
+  return joined([own, ...added], "")
 }

@@ -40,7 +40,7 @@ async function turnIn(tx: Tx, actor: UserActor, ask: TurnStep): Promise<Outcome<
   const access = await eventFor(actor, ask.eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
   const known = await tx.step.findFirst({ where: { id, eventId: ask.eventId }, select: { area: true } })
-  const area = STEP_AREAS.find((one) => one === known?.area)
+  const area = STEP_AREAS.find((name) => name === known?.area)
   if (!area) return refuse({ code: "no_such_step" })
   const locked = await lockDraft(tx, actor, ask.eventId, area)
   if (!locked.ok) return locked
