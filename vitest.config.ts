@@ -23,7 +23,7 @@ const LONG = [
   "store/publishing/faults-publish",
   "store/app/actions",
   "store/platform/faults",
-  "journeys/app/both-languages",
+  "journeys/app/every-page",
   "journeys/attendance/the-day",
 ]
 

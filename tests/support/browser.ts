@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs"
-import { createRequire } from "node:module"
 import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll, expect } from "vitest"
 import { requiredBrowser } from "./chromium"
@@ -98,39 +96,4 @@ function answerBeforeGoingOn(page: Page): void {
     await answers()
     return response
   }
-}
-
-const require = createRequire(import.meta.url)
-const axeSource = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8")
-
-type Violation = {
-  id: string
-  impact: string | null
-  help: string
-  nodes: { target: string[]; failureSummary?: string }[]
-}
-
-/** Holds the page against WCAG 2.2 AA with axe; fails with each rule, element and reason. */
-export async function axe(page: Page, options: { exclude?: string[] } = {}): Promise<void> {
-  // A page that is renewed gets its title apart from the rest, and may be without one for a moment. So this waits for it.
-  await page.waitForFunction(() => document.title.trim() !== "")
-  await page.evaluate(axeSource)
-  const violations = await page.evaluate(async (exclude) => {
-    const engine = (
-      window as unknown as { axe: { run: (context: unknown, options: unknown) => Promise<{ violations: unknown[] }> } }
-    ).axe
-    const options = {
-      runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-      rules: { "document-title": { enabled: false } },
-      // What passes need not be described, and none of these rules reads the style sheets: half the time.
-      resultTypes: ["violations"],
-      preload: { assets: ["media"] },
-    }
-    return (await engine.run({ exclude: exclude.map((selector) => [selector]) }, options)).violations
-  }, options.exclude ?? [])
-  const words = (violations as Violation[]).map(
-    ({ id, impact, help, nodes }) =>
-      `${id} (${impact}): ${help}\n${nodes.map((node) => `  ${node.target.join(" ")}\n    ${node.failureSummary ?? ""}`).join("\n")}`,
-  )
-  expect.soft(words, `axe on ${page.url()}`).toEqual([])
 }

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 import { freePort } from "@/tests/support/free-port"
 import { startIdentityProvider } from "@/tests/support/identity-provider"
 import { product } from "@/tests/support/product"

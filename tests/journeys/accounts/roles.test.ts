@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "../steps/sign-in"
 

@@ -1,7 +1,8 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { codeAt, stepAt } from "@/lib/accounts/rules/one-time-codes"
-import { axe, expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "../steps/database"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "../steps/sign-in"
 

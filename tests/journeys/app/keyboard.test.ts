@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
 import { signedIn } from "../steps/sign-in"
 

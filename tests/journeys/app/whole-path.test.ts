@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
 import { rowsWithTokens } from "@/tests/support/stored-tokens"
 import {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 

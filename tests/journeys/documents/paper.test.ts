@@ -1,7 +1,8 @@
 import { Workbook } from "exceljs"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 

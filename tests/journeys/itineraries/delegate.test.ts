@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
-import { axe, DESK, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { DESK, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { fitsWidth } from "../steps/sign-in"
 

@@ -1,6 +1,7 @@
 import type { Locator, Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
-import { axe, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
 import { rows, sample } from "../steps/database"
 import { storedSeats } from "../steps/late-change"

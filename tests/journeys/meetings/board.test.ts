@@ -2,7 +2,8 @@ import path from "node:path"
 import { setTimeout as pause } from "node:timers/promises"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import {
   alive,
   block,

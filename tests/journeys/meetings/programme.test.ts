@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { readTables } from "@/lib/platform/xlsx"
-import { axe, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import {
   backwardsCalendar,
   calendarFile,

@@ -1,5 +1,6 @@
 import { expect, inject, test } from "vitest"
-import { axe, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 

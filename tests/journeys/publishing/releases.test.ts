@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
-import { axe, DESK, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { DESK, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { hall, saved, seat, sitter } from "../steps/seat-map"
 import { fitsWidth, signedIn } from "../steps/sign-in"

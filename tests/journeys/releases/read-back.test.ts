@@ -5,7 +5,7 @@ import { knownMigrations } from "@/lib/platform/schema-version"
 import { makeDatabase } from "@/tests/support/clone"
 import { product, startProduct } from "@/tests/support/product"
 import { accessOf, backupOf, filledIn, RECORDED_AT, RELEASES, releasesAfter } from "@/tests/support/releases/recorded"
-import { pageRoutes } from "@/tests/support/routes/page-addresses"
+import { pageRoutes } from "@/tests/support/routes/page-routes"
 
 /** The office's pages, with the names under which the records hold their ids. */
 const PAGES = pageRoutes("app/(office)").map((address) =>

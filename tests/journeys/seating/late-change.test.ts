@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
 import { cardsOf, movedBetween, seatingPage, storedSeats, way, ways } from "../steps/late-change"
 import { saved, seat, sitsThere, sitter } from "../steps/seat-map"

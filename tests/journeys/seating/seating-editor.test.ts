@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
 import { drag, hall, said, saved, seat, sitsThere, sitter, spot } from "../steps/seat-map"
 import { fitsWidth, signedIn } from "../steps/sign-in"

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
 import { seatingPage, storedSeats, way } from "../steps/late-change"
 import { drag, saved, seat, sitsThere, sitter } from "../steps/seat-map"

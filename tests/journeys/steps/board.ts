@@ -1,6 +1,6 @@
 import type { Locator, Page } from "playwright-core"
 import { expect } from "vitest"
-import { axe } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
 import { sample } from "./database"
 import { signedIn } from "./sign-in"
 

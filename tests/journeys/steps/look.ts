@@ -2,9 +2,12 @@ import { writeFileSync } from "node:fs"
 import path from "node:path"
 import type { Page } from "playwright-core"
 import { expect } from "vitest"
-import { axe, DESK, PHONE } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { DESK, PHONE } from "@/tests/support/browser"
 import { collisions, textOf } from "@/tests/support/pdf-text"
 import { product } from "@/tests/support/product"
+import { ALL_ROUNDS } from "@/tests/support/rounds"
+import { pageRoutes } from "@/tests/support/routes/page-routes"
 import { fitsWidth } from "./sign-in"
 
 /** A folder in which to keep what the journeys look at, for people to look at too. */
@@ -20,9 +23,16 @@ export async function lookAt(page: Page, name: string): Promise<void> {
 const speak = (page: Page, value: string) =>
   page.context().addCookies([{ name: "huiwu-locale", value, url: product().baseUrl }])
 
-/** Looks at a page of the office as it is, then in English on a phone. `ready`: a selector to wait for. */
+const SWEPT = pageRoutes("app/(office)").map((route) => new RegExp(`^${route.replace(/\[\w+]/g, "[^/]+")}$`))
+
+/**
+ * Looks at a page of the office as it is, then in English on a phone. A page at its plain address gets that second look in
+ * app/every-page.test.ts, and here only in the drill. `ready`: a selector to wait for.
+ */
 export async function lookInBoth(page: Page, name: string, ready = "h1"): Promise<void> {
   await lookAt(page, name)
+  const { pathname, search } = new URL(page.url())
+  if (!ALL_ROUNDS && !PICTURES && search === "" && SWEPT.some((route) => route.test(pathname))) return
   for (const [language, size] of [
     ["en", PHONE],
     ["zh-CN", DESK],

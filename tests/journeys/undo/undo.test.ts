@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe, PHONE, useBrowser } from "@/tests/support/browser"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 import { blockIn, boardOf, deleteMeeting, newMeeting, turned } from "../steps/board"
 import { rows, sample } from "../steps/database"
 import { lookAt } from "../steps/look"

@@ -1,13 +1,5 @@
-import { readdirSync } from "node:fs"
 import { DEMO_TITLE } from "@/lib/cli/demo/load-session"
 import { ask } from "../whole-state"
-
-/** The address of every page.tsx below a folder of app, with its parameters in square brackets. */
-export const pageRoutes = (folder = "app"): string[] =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((file) => /(^|\/)page\.tsx$/.test(file))
-    .map((file) => `/${file.replace(/\([^)]*\)\//g, "").replace(/\/?page\.tsx$/, "")}`)
-    .sort()
 
 const SESSION = `(SELECT id FROM "Event" WHERE title = '${DEMO_TITLE}')`
 const meeting = (where: string): string =>

@@ -1,0 +1,128 @@
+import type { Locator, Page } from "playwright-core"
+import { describe, expect, inject, test } from "vitest"
+import { messagesOf } from "@/lib/platform/messages"
+import { grantToProgram } from "@/lib/platform/postgres/grants"
+import { axe } from "@/tests/support/axe"
+import { DESK, openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { makeDatabase } from "@/tests/support/clone"
+import { runScript, said } from "@/tests/support/crash"
+import { product } from "@/tests/support/product"
+import { ALL_ROUNDS } from "@/tests/support/rounds"
+import { addressOf } from "@/tests/support/routes/page-addresses"
+import { pageRoutes } from "@/tests/support/routes/page-routes"
+import { doorOf } from "../steps/door"
+import { fitsWidth, signedIn } from "../steps/sign-in"
+
+let link = ""
+
+// The office of `huiwu demo` has something to show on every page.
+useBrowser({
+  database: async () => {
+    const demo = await makeDatabase(null)
+    const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
+    const run = runScript("tests/support/scripts/load-living-demo.ts", [], settings)
+    ;[, link = ""] = await said(run, /"delegateLink":"\/p\/([^"]+)"/)
+    await run.ended
+    await grantToProgram(demo.url, demo.programUrl)
+    return demo
+  },
+})
+
+/** What next-intl shows when it has no words: "people.import.title". */
+const MISSING = new RegExp(
+  `\\b(?:${Object.keys(messagesOf("zh-CN")).join("|")})\\.(?!(?:xlsx|csv|json|ics)\\b)[a-z][A-Za-z_]+`,
+)
+
+/** Pages that need what the demo does not hold, and the journey that looks at each. */
+const ELSEWHERE: Readonly<Record<string, string>> = {
+  "/door/[token]": "the last test of this file",
+  "/p/[link]/live/[meetingId]": "run-sheet/run-sheet",
+  "/p/[link]/n/[recipientId]": "itineraries/delegate",
+  "/sign-in": "accounts/roles",
+}
+
+const EVENT = "/events/[eventId]"
+
+/** Views of a page that its plain address does not show. Those of the schedule have one address, and are named by their place in its switch. */
+const VIEWS = [
+  ...[1, 2, 3].map((view) => `${EVENT}/schedule#view=${view}`),
+  ...["customs", "limits", "rules", "end"].map((topic) => `${EVENT}/settings?topic=${topic}`),
+  ...["view=week", "view=room"].map((view) => `/rooms?${view}`),
+  ...["ownDays", "kindNames", "privacy", "severities"].map((topic) => `/rooms/settings?topic=${topic}`),
+]
+
+const ADDRESSES = [...pageRoutes().filter((route) => !ELSEWHERE[route]), ...VIEWS]
+
+/** Pressed again as long as the page has not woken up. */
+async function pressed(choice: Locator): Promise<void> {
+  await expect
+    .poll(async () => {
+      await choice.click()
+      return choice.getAttribute("aria-pressed")
+    })
+    .toBe("true")
+}
+
+async function open(page: Page, wanted: string, language: string): Promise<void> {
+  const [route = "", view] = wanted.split("#view=")
+  const answer = await page.goto(await addressOf(route, product().databaseUrl, { link }))
+  expect(answer?.status()).toBe(200)
+  expect(await page.locator("html").getAttribute("lang")).toBe(language)
+  await page.locator("h1").first().waitFor()
+  if (view) await pressed(page.locator("main fieldset").first().getByRole("button").nth(Number(view)))
+  // The text of scripts does not count, only what is seen.
+  expect(MISSING.exec(await page.locator("body").innerText())?.[0], "missing words").toBeUndefined()
+}
+
+test("the pages that are looked at elsewhere exist", () => {
+  expect(pageRoutes()).toEqual(expect.arrayContaining(Object.keys(ELSEWHERE)))
+})
+
+// The other journeys speak Chinese. English has the same keys, and the longer words.
+describe.each(ALL_ROUNDS ? ["en", "zh-CN"] : ["en"])("in %s, on a phone and on a desk", (language) => {
+  const PART = 30
+  const parts = Array.from({ length: Math.ceil(ADDRESSES.length / PART) }, (_, at) =>
+    ADDRESSES.slice(at * PART, (at + 1) * PART),
+  )
+
+  test.each(parts.map((part) => [part[0], part.at(-1), part] as const))(
+    "the pages from %s to %s have their words, fit the window and pass axe",
+    async (_first, _last, part) => {
+      const page = await signedIn("admin", "/my-account")
+      await page.context().addCookies([{ name: "huiwu-locale", value: language, url: product().baseUrl }])
+      // Looks at every page before it complains: one run names all faults.
+      const faults: string[] = []
+      const look = async (address: string): Promise<void> => {
+        await open(page, address, language)
+        for (const size of page.viewportSize()?.width === PHONE.width ? [PHONE, DESK] : [DESK, PHONE]) {
+          await page.setViewportSize(size)
+          await fitsWidth(page)
+          await axe(page)
+        }
+      }
+      for (const address of part)
+        await look(address).catch((fault: Error) => faults.push(`${address}: ${fault.message}`))
+      expect(faults).toEqual([])
+    },
+    900_000,
+  )
+})
+
+test("the page at a door speaks the language of its tablet, on screens of any width", async () => {
+  const door = await doorOf("第一会议室")
+  for (const [language, word] of [
+    ["zh-CN", "下一场"],
+    ["en", "Next"],
+  ] as const) {
+    const page = await openPage({ viewport: { width: 800, height: 480 } })
+    await page.context().addCookies([{ name: "huiwu-locale", value: language, url: product().baseUrl }])
+    await page.goto(door)
+    expect(await page.locator("html").getAttribute("lang")).toBe(language)
+    await page.getByRole("heading", { name: word }).waitFor()
+    expect(MISSING.exec((await page.locator("main").textContent()) ?? "")?.[0]).toBeUndefined()
+    for (const viewport of [DESK, PHONE]) {
+      await page.setViewportSize(viewport)
+      await fitsWidth(page)
+    }
+  }
+})
