@@ -12,6 +12,8 @@ const shared = {
   env: { TZ: "Asia/Kathmandu" },
   setupFiles: ["tests/support/quiet.ts"],
   ...patient,
+  // Sources are translated once for all runs, until they change.
+  experimental: { fsModuleCache: true },
 }
 
 /** A test that asserts nothing fails: a loop over an empty list must not pass for a proof. Journeys assert by waiting for what is seen. */

@@ -1,6 +1,6 @@
-// `npm test [-- <noun> … | --changed [REV]]`. The linter and the type checker come first, and the run stops when they fail. It ends
-// with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the tests that were skipped, and
-// what failed.
+// `npm test [-- <noun> … [--journeys] | --changed [REV]]`. The linter and the type checker come first, and the run stops when they
+// fail. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the tests
+// that were skipped, and what failed.
 import { mkdirSync } from "node:fs"
 import { moduleLoader, root } from "./load.mjs"
 import { browser } from "./test/browser.mjs"
@@ -21,6 +21,8 @@ if ("refusal" in asked) {
   process.exit(2)
 }
 const isWhole = argv.length === 0
+// Types are checked for the whole source at once, which takes longer than the tests of a noun.
+const checksTypes = isWhole || argv[0] === "--changed"
 
 const installing = asked.journeys.length > 0 ? browser() : null
 const linting = [
@@ -29,7 +31,7 @@ const linting = [
 ]
 if (isGenerated() || (await beside("generate", ["bin/generate.mjs"])())) {
   if (isWhole) linting.push(beside("knip", ["node_modules/knip/bin/knip.js"]))
-  if (await beside("types of routes", [NEXT, "typegen"])())
+  if (checksTypes && (await beside("types of routes", [NEXT, "typegen"])()))
     linting.push(beside("tsc", ["node_modules/typescript/bin/tsc", "--noEmit"]))
 }
 for (const shown of linting) await shown()

@@ -44,7 +44,14 @@ export function useBookingForm(initial: BookingForm, changed: Changed | null, zo
   const { choices, undecided } = choicesOf(preview.previews, decisions, zone)
 
   const done = { done: t(changed ? "form.changed" : "form.booked"), onDone: () => router.push(backHref(form.day)) }
-  const create = useAction(actions.create, done)
+  const create = useAction(actions.create, {
+    ...done,
+    // This action does not read the page again, so the browser's Back would show a board from before the booking.
+    onDone: () => {
+      done.onDone()
+      router.refresh()
+    },
+  })
   const createSeries = useAction(actions.createSeries, done)
   const update = useAction(actions.update, done)
   const updateSeries = useAction(actions.updateSeries, done)

@@ -31,6 +31,7 @@ const BENCHES = [
   { name: "coverage", processes: 1, times: 1 },
   { name: "messengers", processes: 1, times: 1 },
   { name: "limits", processes: 1, times: 1 },
+  { name: "first-start", processes: 1, times: 1 },
   { name: "editor", processes: 1, times: 1, built: true },
   { name: "board", processes: 1, times: 1, built: true },
   { name: "pages", processes: 1, times: 1, built: true },
@@ -55,7 +56,7 @@ const HEADLINES: Readonly<Partial<Record<(typeof BENCHES)[number]["name"], reado
   dispatch: ["An office's day", "Tours of 400", "Dispatch a2-16"],
   documents: ["Seat chart of 3,000 seats, cold", "500 name cards", "Names by strokes"],
   pages: ["Overview: first", "People: first", "Export of 3,000", "Search by initials"],
-  server: ["Built server to first page", "Delegate's page", "Server memory after"],
+  server: ["Built server to first page", "Delegate's page", "Memory after", "Memory at the peak"],
 }
 
 async function runs(file: string, times: number, env: Record<string, string> = {}): Promise<BenchLine[][]> {

@@ -4,7 +4,7 @@ import type { BenchLine } from "./line"
 import { median } from "./merge"
 import { emptyPage } from "./server/empty-page"
 import { type Load, load, middle, READERS } from "./server/load"
-import { residentAtRest, residentMb, webServer } from "./server/processes"
+import { residentAtRest, residentMb, watchPeak, webServer } from "./server/processes"
 import { stage } from "./server/stage"
 import { type Started, startProduct } from "./server/start"
 import { wholePath } from "./server/whole-path"
@@ -48,11 +48,10 @@ export async function bench(): Promise<BenchLine[]> {
     const fresh = residentMb(webServer(product.pid), "VmRSS")
     const { own, empty } = await readers(product, ready.links)
     const read = residentMb(webServer(product.pid), "VmRSS")
+    const peak = watchPeak(product.pid)
     const done = await wholePath(product.address, ready)
     await load(product.address, ready.links, WARM_UP)
-    const server = webServer(product.pid)
-    const end = residentMb(server, "VmRSS")
-    const most = residentMb(server, "VmHWM")
+    const most = peak()
     const rested = await residentAtRest(product.pid)
     const launcher = residentMb([product.pid], "VmRSS")
     for (let round = 1; round < PATHS; round++) await wholePath(product.address, ready)
@@ -76,14 +75,15 @@ export async function bench(): Promise<BenchLine[]> {
         note: `p50 ${own.p50.toFixed(0)} ms; empty page p95 ${empty.p95.toFixed(0)} ms; median of ${ROUNDS} × ${REQUESTS}`,
       },
       {
-        name: "Server memory after the whole path, at rest",
+        name: "Memory after the whole path, at rest",
         value: rested.all,
         unit: "MB",
         limit: 450,
-        note: `${mb(end)} at once, most ${mb(most)}; after start ${mb(fresh)}, after ${ROUNDS * REQUESTS + WARM_UP} readers ${mb(read)}; launcher ${mb(launcher)}; ${done}`,
+        note: `web server after its start ${mb(fresh)}, after ${ROUNDS * REQUESTS + WARM_UP} readers ${mb(read)}; launcher ${mb(launcher)}; ${done}`,
       },
+      { name: "Memory at the peak of that path", value: most, unit: "MB", limit: 1000 },
       {
-        name: `Server memory: growth over ${PATHS} rounds of it`,
+        name: `Memory: growth over ${PATHS} rounds of it`,
         value: (later.own / rested.own - 1) * 100,
         unit: "%",
         limit: 5,

@@ -10,7 +10,8 @@ const REPORT = "test-results/rounds.json"
 export async function drill(): Promise<BenchLine[]> {
   mkdirSync("test-results", { recursive: true })
   return Object.entries(testsAskedFor([])).flatMap(([project, all]: [string, string[]]): BenchLine[] => {
-    const files = all.filter((file) => readFileSync(file, "utf8").includes('support/rounds"'))
+    // Every journey shortens its looks at pages.
+    const files = all.filter((file) => project === "journeys" || readFileSync(file, "utf8").includes('support/rounds"'))
     if (files.length === 0) return []
     rmSync(REPORT, { force: true })
     const reporters = ["--reporter=default", "--reporter=./tests/support/outcome-reporter.ts"]

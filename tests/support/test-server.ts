@@ -6,6 +6,7 @@ import type { TestProject } from "vitest/node"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { asProgram, grantToProgram } from "@/lib/platform/postgres/grants"
 import { urlOf } from "@/lib/platform/postgres/place"
+import { runningPid } from "@/lib/platform/postgres/server"
 import { TEMPLATE } from "./clone-database"
 
 declare module "vitest" {
@@ -38,7 +39,15 @@ export async function startTestServer(
   // The server's own user has to pass through when the tests run as root.
   chmodSync(data, 0o711)
   const server = await startEmbedded(data, { settings: SETTINGS })
+  // An interrupted run ends without its teardown, and would leave the server and its data in memory.
+  const abandon = (): void => {
+    const pid = runningPid(server.place)
+    if (pid) process.kill(pid, "SIGQUIT")
+    rmSync(data, { recursive: true, force: true, maxRetries: 5 })
+  }
+  process.once("exit", abandon)
   const stop = async (): Promise<void> => {
+    process.off("exit", abandon)
     await server.stop()
     rmSync(data, { recursive: true, force: true })
   }

@@ -40,7 +40,7 @@ import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { finderWeek } from "./finder-week"
 
-/** The form leads on to the board, so it is not read again. One's own booking changes no count of the menu. */
+/** The form leads on to the board, so it is not read again. */
 export const createBookingAction = formAction("booking.create", createBookingAsk, (actor, ask) =>
   createBooking(actor, ask, clock.now()),
 )

@@ -39,8 +39,9 @@ test.each([
   expect(tests.map((file) => /(\w+)\.test/.exec(file)[1]).sort()).toEqual(expected.split(" ").filter(Boolean))
 })
 
-test("a noun's name runs its rules, stores and journeys and no others; an unknown word is refused with the nouns", () => {
-  const asked = testsAskedFor(["duty"])
+test("a noun's name runs its rules and stores, its journeys if asked, and no others; an unknown word is refused with the nouns", () => {
+  const asked = testsAskedFor(["duty", "--journeys"])
+  expect(testsAskedFor(["duty"])).toEqual({ ...asked, journeys: [] })
   for (const project of ["rules", "store", "journeys"])
     expect(new Set(asked[project].map((file) => file.split("/", 3).join("/")))).toEqual(
       new Set([`tests/${project}/duty`]),

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from "vitest"
-import { PDF_WORK } from "@/lib/platform/pdf/engine"
+import { PDF_WORK, withPdf } from "@/lib/platform/pdf/engine"
 import { drawPdfPage } from "@/lib/platform/pdf/read"
 import { plainPdf } from "@/tests/support/plain-pdf"
 
@@ -15,4 +15,16 @@ test.each([
   expect(await drawPdfPage(pdf, 1)).toBe("too_heavy")
   Object.assign(PDF_WORK, USUAL)
   expect(await drawPdfPage(pdf, 1)).toMatchObject({ height: 1754 })
+})
+
+test("work that a busy machine has kept waiting beyond the limit begins again, and finishes", async () => {
+  Object.assign(PDF_WORK, { seconds: 2 })
+  let tries = 0
+  const result = await withPdf(plainPdf(["工作报告"]), (engine, document) => {
+    // Waits without using the processor.
+    if (++tries === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000)
+    return { pages: engine.FPDF_GetPageCount(document) }
+  })
+  expect(result).toEqual({ pages: 1 })
+  expect(tries).toBeGreaterThan(1)
 })

@@ -23,7 +23,7 @@ function byProject(files: readonly string[]): Asked {
   return { rules: of("rules"), store: of("store"), journeys: of("journeys") }
 }
 
-/** The test files that the words after `npm test --` ask for: all, those of some nouns, or `--changed [REV]`. */
+/** The test files that the words after `npm test --` ask for: all, `--changed [REV]`, or those of some nouns. A noun's journeys need a build, so they run only with `--journeys`. */
 export function testsAskedFor(argv: readonly string[]): Asked {
   if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD"))
   const all = readdirSync("tests", { recursive: true, encoding: "utf8" })
@@ -31,10 +31,12 @@ export function testsAskedFor(argv: readonly string[]): Asked {
     .filter(isTest)
   if (argv.length === 0) return byProject(all)
   const nouns = [...new Set(all.map(nounOf))].filter(Boolean).sort()
-  const unknown = argv.filter((word) => !nouns.includes(word))
-  if (unknown.length > 0)
+  const named = argv.filter((word) => word !== "--journeys")
+  const unknown = named.filter((word) => !nouns.includes(word))
+  if (unknown.length > 0 || named.length === 0)
     return {
-      refusal: `There are no tests of ${unknown.join(", ")}.\nUsage: npm test [-- <noun> … | -- --changed [REV]]\nNouns: ${nouns.join(" ")}`,
+      refusal: `There are no tests of ${unknown.join(", ") || "no noun"}.\nUsage: npm test [-- <noun> … [--journeys] | -- --changed [REV]]\nNouns: ${nouns.join(" ")}`,
     }
-  return byProject(all.filter((file) => argv.includes(nounOf(file))))
+  const ofNouns = all.filter((file) => named.includes(nounOf(file)))
+  return byProject(ofNouns.filter((file) => argv.includes("--journeys") || projectOf(file) !== "journeys"))
 }
