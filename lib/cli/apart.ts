@@ -15,7 +15,7 @@ export function runApart<Result>(
   input: unknown[],
   signal?: AbortSignal,
 ): Promise<Result> {
-  const child = fork(path.join(productRoot(), "lib/cli/apart.mjs"), {
+  const child = fork(path.join(productRoot(), "lib/cli/apart-process.mjs"), {
     execArgv: [...heapOptions()],
     env: { ...ALLOCATOR, ...process.env },
     signal,

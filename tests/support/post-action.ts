@@ -4,12 +4,15 @@ import { productRoot } from "@/lib/platform/root"
 
 type Manifest = { node: Record<string, { filename: string; exportedName: string }> }
 
-/** The name under which the built server knows an action. */
-function actionId(name: string): string {
-  const file = path.join(productRoot(), ".next/server/server-reference-manifest.json")
-  const { node } = JSON.parse(readFileSync(file, "utf8")) as Manifest
-  const found = Object.entries(node).find(([, action]) => action.exportedName === name)
-  if (!found) throw new Error(`no action ${name}`)
+/** Read once, so that a drill does not take the processor from the server that it measures. */
+let manifest: Manifest | undefined
+
+/** The id under which the built server knows an action: what the browser's own script sends. */
+export function actionId(name: string): string {
+  const file = path.join(productRoot(), process.env.HUIWU_DIST ?? ".next", "server/server-reference-manifest.json")
+  manifest ??= JSON.parse(readFileSync(file, "utf8")) as Manifest
+  const found = Object.entries(manifest.node).find(([, action]) => action.exportedName === name)
+  if (!found) throw new Error(`the built server has no action ${name}`)
   return found[0]
 }
 

@@ -7,12 +7,12 @@ import { Client } from "pg"
 import { expect, inject, onTestFinished, test } from "vitest"
 import { writeWorkbook } from "@/lib/platform/xlsx"
 import { httpSession } from "@/tests/drill/http-session"
-import { actionId } from "@/tests/journeys/steps/server-action"
 import { makeDatabase } from "@/tests/support/clone"
 import { type Run, said } from "@/tests/support/crash"
 import { freePort } from "@/tests/support/free-port"
 import { findNode } from "@/tests/support/nodes"
 import { textOf } from "@/tests/support/pdf-text"
+import { actionId } from "@/tests/support/post-action"
 
 /** The major versions that the operator's page promises. */
 const PROMISED = /（([\d、]+) 均可）/.exec(readFileSync("docs/operating.md", "utf8"))?.[1]?.split("、").map(Number)

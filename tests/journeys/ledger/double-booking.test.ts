@@ -1,10 +1,11 @@
 import { expect, test } from "vitest"
+import { actionId } from "@/tests/support/post-action"
 import { product } from "@/tests/support/product"
 import { useBrowser } from "../../support/browser"
 import { randomOf } from "../../support/random"
 import { signedInClerks } from "../../support/sessions"
 import { rows } from "../steps/database"
-import { actionId, callAction } from "../steps/server-action"
+import { callAction } from "../steps/server-action"
 
 useBrowser()
 

@@ -1,19 +1,5 @@
-import { readFileSync } from "node:fs"
-import path from "node:path"
 import type { Outcome } from "@/lib/kernel/outcome"
-import { productRoot } from "@/lib/platform/root"
 import { product } from "@/tests/support/product"
-
-type Manifest = { node: Record<string, { exportedName?: string }> }
-
-/** The id under which the built server knows an action: what the browser's own script sends. */
-export function actionId(exportedName: string): string {
-  const file = path.join(productRoot(), process.env.HUIWU_DIST ?? ".next", "server/server-reference-manifest.json")
-  const { node } = JSON.parse(readFileSync(file, "utf8")) as Manifest
-  const found = Object.entries(node).find(([, one]) => one.exportedName === exportedName)
-  if (!found) throw new Error(`the built server has no action ${exportedName}`)
-  return found[0]
-}
 
 export type Answer = { status: number; outcome: Outcome<Record<string, unknown>> | null }
 
