@@ -34,10 +34,13 @@ export default async function CheckChangePage({ params }: Props) {
   ])
   if (!found)
     return (
-      <EmptyState
-        title={t("check.closed")}
-        action={<LinkButton href={`/events/${eventId}/publish`}>{t("check.more")}</LinkButton>}
-      />
+      <>
+        <PageHead title={t("check.title")} />
+        <EmptyState
+          title={t("check.closed")}
+          action={<LinkButton href={`/events/${eventId}/publish`}>{t("check.more")}</LinkButton>}
+        />
+      </>
     )
   const { event, changes, versionId, number, told, besides, ahead } = found
   const seated = new Set(changes.flatMap(({ record }) => record.seats.map(({ meetingId }) => meetingId))).size
