@@ -12,6 +12,8 @@ const shared = {
   env: { TZ: "Asia/Kathmandu" },
   setupFiles: ["tests/support/quiet.ts"],
   ...patient,
+  // Most of what tests allocate dies young, and is collected less often in a larger space.
+  execArgv: ["--max-semi-space-size=64"],
   // Sources are translated once for all runs, until they change.
   experimental: { fsModuleCache: true },
 }
@@ -24,8 +26,13 @@ const LONG = [
   "store/people/faults-import",
   "store/publishing/faults-publish",
   "store/app/actions",
+  "store/app/routes",
+  "store/cli/demo",
   "store/platform/faults",
   "journeys/app/every-page",
+  "journeys/releases/read-back",
+  "journeys/tasks/preparation",
+  "journeys/late-change/late-change-desk",
   "journeys/attendance/the-day",
 ]
 

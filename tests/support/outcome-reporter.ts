@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs"
 import path from "node:path"
-import type { Reporter, SerializedError, TestModule, TestSuite } from "vitest/node"
+import type { Reporter, SerializedError, TestCase, TestModule, TestSuite } from "vitest/node"
 
 type Fault = { readonly title: string; readonly message: string }
 
@@ -12,6 +12,15 @@ const firstLine = (error: { message?: string } | undefined): string =>
 
 /** Writes the outcome of a run to the file `HUIWU_TEST_OUTCOME`. */
 export default class OutcomeReporter implements Reporter {
+  /** A long run says at once why a test has failed, so that mending it can begin. */
+  onTestCaseResult(test: TestCase): void {
+    for (const { message, actual, stack = "" } of test.result().errors ?? []) {
+      const places = stack.split("\n").filter((line) => /^\s+at .*\/tests\//.test(line))
+      const reason = [message, String(actual ?? "")].map((text) => text.slice(0, 1500))
+      process.stdout.write(`${[`✗ ${test.fullName}`, ...reason, ...places].filter(Boolean).join("\n")}\n`)
+    }
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const outcome: RunOutcome = { passed: 0, skipped: [], failures: [], seconds: {} }
     const fail = (title: string, error: { message?: string } | undefined) =>

@@ -92,7 +92,7 @@ async function sharedServer(clock: string): Promise<Product> {
     const swappable = new URL("./scripts/swappable-server.mjs", import.meta.url).href
     const extra = {
       HUIWU_SWAP_PORT: String(swapPort),
-      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --import ${swappable}`,
+      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64 --import ${swappable}`,
     }
     shared = { ...(await startFirstServer(database, extra)), swapPort }
   }
