@@ -16,5 +16,5 @@ export const MEETING_STATES: ByNoun<MeetingStateAnswers> = {
   incidents,
   materials,
   polls,
-  "run-sheet": { ...runSheet },
+  "run-sheet": runSheet,
 }
