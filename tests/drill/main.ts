@@ -14,6 +14,7 @@ export type Bounds = {
 const PARTS = [
   { name: "rooms", times: 1, built: true },
   { name: "links", times: 200, built: true },
+  { name: "busy", times: 8, built: true },
   { name: "sockets", times: 1500, built: true },
   { name: "soak", times: 1, built: true },
   { name: "kills", times: 100, built: false },

@@ -20,6 +20,8 @@ export type Posted = {
   readonly status: number
   /** The code of a refusal; null when it was accepted, undefined when the answer says neither. */
   readonly refused: string | null | undefined
+  /** The whole answer, in React's encoding. */
+  readonly text: string
 }
 
 /** Whoever sends actions to a running server. */
@@ -40,5 +42,5 @@ export async function postAction(
   const answer = await fetch(origin + page, { method: "POST", headers, body })
   const text = await answer.text()
   const refused = /"refusal":\{"code":"(\w+)"/.exec(text)?.[1] ?? (/"ok":true/.test(text) ? null : undefined)
-  return { status: answer.status, refused }
+  return { status: answer.status, refused, text }
 }

@@ -40,9 +40,9 @@ async function start(args: string[], port: number, page: string, cwd: string): P
   return { ms: performance.now() - began, address, pid: child.pid ?? 0, stop }
 }
 
-/** `huiwu start` on a data directory: until the sign-in page stands there. */
-export const startProduct = (data: string, port: number): Promise<Started> =>
-  start(["bin/huiwu.mjs", "start", "--port", String(port), "--data", data], port, "/sign-in", productRoot())
+/** `huiwu start` or `huiwu demo` on a data directory: until the sign-in page stands there. */
+export const startProduct = (data: string, port: number, command = "start"): Promise<Started> =>
+  start(["bin/huiwu.mjs", command, "--port", String(port), "--data", data], port, "/sign-in", productRoot())
 
 /** The empty page's own server, built before. */
 export const startEmptyPage = (folder: string, port: number): Promise<Started> =>
