@@ -40,7 +40,7 @@ function LineRow({ line, tasksHref }: { line: Line; tasksHref: string }) {
           </Link>
         ) : null}
         {finding ? (
-          <Link href={finding.href} className={classNames("block min-h-6 py-0.5 text-sm underline", colour)}>
+          <Link href={finding.href} className={classNames("block py-1 text-sm underline", colour)}>
             {t("finding", { text: finding.text, others: finding.others })}
           </Link>
         ) : null}
