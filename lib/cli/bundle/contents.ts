@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs"
 import path from "node:path"
 import { printFontFiles } from "@/lib/platform/fonts"
+import { nameAt, readLock, withDependencies } from "./lock"
 
 /** What the built product reads of its own repository. */
 const OWN = [
@@ -106,42 +107,20 @@ type Package = {
   readonly dependencies?: Readonly<Record<string, string>>
   readonly devDependencies?: Readonly<Record<string, string>>
   readonly optionalDependencies?: Readonly<Record<string, string>>
-  readonly peerDependencies?: Readonly<Record<string, string>>
-  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>
 }
 
 /** The package.json in a folder of the product. */
 export const packageAt = (root: string, folder: string): Package =>
   JSON.parse(readFileSync(path.join(root, folder, "package.json"), "utf8")) as Package
 
-/** Where `from` finds the package `name`, as Node looks for it; null where it is not installed (other systems). */
-function resolved(root: string, from: string, name: string): string | null {
-  for (let at = from; ; at = at.slice(0, Math.max(0, at.lastIndexOf("/node_modules/")))) {
-    const folder = `${at ? `${at}/` : ""}node_modules/${name}`
-    if (existsSync(path.join(root, folder, "package.json"))) return folder
-    if (!at) return null
-  }
-}
-
 /** The folders of all packages that the running product can load, those of this system only, and none of `without`. */
 export function runtimePackages(root: string, without: readonly string[] = []): string[] {
-  const found = new Set<string>()
-  const visit = (
-    from: string,
-    { dependencies, optionalDependencies, peerDependencies, peerDependenciesMeta }: Package,
-  ) => {
-    const peers = Object.keys(peerDependencies ?? {}).filter((name) => !peerDependenciesMeta?.[name]?.optional)
-    for (const name of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) {
-      const folder = isOne(name, [...TO_BUILD, ...without]) ? null : resolved(root, from, name)
-      if (!folder || found.has(folder)) continue
-      found.add(folder)
-      visit(folder, packageAt(root, folder))
-    }
-  }
-  const own = packageAt(root, "")
-  const built = Object.entries(own.devDependencies ?? {}).filter(([name]) => !TO_TEST.includes(name))
-  visit("", { ...own, dependencies: { ...own.dependencies, ...Object.fromEntries(built) } })
-  return [...found].sort()
+  const { dependencies, optionalDependencies, devDependencies = {} } = packageAt(root, "")
+  const built = Object.keys(devDependencies).filter((name) => !TO_TEST.includes(name))
+  const names = [...Object.keys({ ...dependencies, ...optionalDependencies }), ...built]
+  const isLeftOut = (folder: string): boolean =>
+    isOne(nameAt(folder), [...TO_BUILD, ...without]) || !existsSync(path.join(root, folder, "package.json"))
+  return withDependencies(readLock(root), names, isLeftOut).sort()
 }
 
 /** All files below `folder` that something running reads. */
