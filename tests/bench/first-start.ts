@@ -1,11 +1,10 @@
 import { execFileSync, spawn } from "node:child_process"
-import { once } from "node:events"
 import { chmodSync, mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { placeOf, urlOf } from "@/lib/platform/postgres/place"
 import { httpSession } from "../drill/http-session"
-import { type Run, said } from "../support/crash"
+import { runOf, said } from "../support/crash"
 import { freePort } from "../support/free-port"
 import { addressOf } from "../support/routes/page-addresses"
 import { pageRoutes } from "../support/routes/page-routes"
@@ -14,13 +13,6 @@ import { residentAtRest, watchPeak } from "./server/processes"
 
 const env = { ...process.env, NODE_ENV: undefined, HUIWU_ROOT: undefined } as unknown as NodeJS.ProcessEnv
 const secondsSince = (began: number): number => (performance.now() - began) / 1000
-
-function npmRunDemo(clone: string, port: number): Run {
-  const child = spawn("npm", ["run", "demo", "--", "--port", String(port)], { cwd: clone, env })
-  let output = ""
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (piece) => (output += piece))
-  return { child, output: () => output, ended: once(child, "close").then(([code]) => code) }
-}
 
 /** Opens every page of the office and prints the session's papers. Returns what was done, in words. */
 async function useOffice(origin: string, password: string, databaseUrl: string): Promise<string> {
@@ -48,7 +40,7 @@ export async function bench(): Promise<BenchLine[]> {
 
   const port = await freePort()
   const began = performance.now()
-  const demo = npmRunDemo(clone, port)
+  const demo = runOf(spawn("npm", ["run", "demo", "--", "--port", String(port)], { cwd: clone, env }))
   const building = watchPeak(demo.child.pid ?? 0)
   const [, pid = "", password = ""] = await said(demo, /kill (\d+)[\s\S]*admin \/ (\S+)/)
   const ready = secondsSince(began)

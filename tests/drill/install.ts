@@ -1,5 +1,4 @@
 import { execFileSync, spawn } from "node:child_process"
-import { once } from "node:events"
 import {
   chmodSync,
   existsSync,
@@ -15,7 +14,7 @@ import path from "node:path"
 import { pathToFileURL } from "node:url"
 import { productRoot } from "@/lib/platform/root"
 import type { BenchLine } from "../bench/line"
-import { said } from "../support/crash"
+import { runOf, said } from "../support/crash"
 import { freePort } from "../support/free-port"
 import { httpSession } from "./http-session"
 
@@ -45,15 +44,13 @@ async function serving(
     cwd: folder,
     env,
   })
-  let output = ""
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (piece) => (output += piece))
-  const ended = once(child, "close").then(([code]) => code)
+  const run = runOf(child)
   try {
-    await said({ child, output: () => output, ended }, command === "demo" ? /\/p\/\S+\n/ : /\/claim\?token=/)
-    await use(`http://localhost:${port}`, output)
+    await said(run, command === "demo" ? /\/p\/\S+\n/ : /\/claim\?token=/)
+    await use(`http://localhost:${port}`, run.output())
   } finally {
     child.kill("SIGTERM")
-    await ended
+    await run.ended
   }
 }
 

@@ -21,6 +21,11 @@ export function runScript(
     env: { ...process.env, NODE_ENV: "production", HUIWU_ROOT: root.replace(/\/$/, ""), ...env } as NodeJS.ProcessEnv,
     stdio: ["pipe", "pipe", "pipe"],
   })
+  return runOf(child)
+}
+
+/** Collects what a started process prints, and tells when it has ended. */
+export function runOf(child: ChildProcess): Run {
   let text = ""
   const hear = (piece: Buffer): void => {
     text += piece.toString()

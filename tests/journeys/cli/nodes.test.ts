@@ -1,5 +1,4 @@
 import { spawn } from "node:child_process"
-import { once } from "node:events"
 import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
@@ -8,7 +7,7 @@ import { expect, inject, onTestFinished, test } from "vitest"
 import { writeWorkbook } from "@/lib/platform/xlsx"
 import { httpSession } from "@/tests/drill/http-session"
 import { makeDatabase } from "@/tests/support/clone"
-import { type Run, said } from "@/tests/support/crash"
+import { type Run, runOf, said } from "@/tests/support/crash"
 import { freePort } from "@/tests/support/free-port"
 import { findNode } from "@/tests/support/nodes"
 import { textOf } from "@/tests/support/pdf-text"
@@ -46,9 +45,7 @@ async function installation(node: string) {
     const child = spawn(node, ["bin/huiwu.mjs", command, "--port", String(port)], {
       env: env as unknown as NodeJS.ProcessEnv,
     })
-    let output = ""
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (piece) => (output += piece))
-    const run = { child, output: () => output, ended: once(child, "close").then(([code, signal]) => code ?? signal) }
+    const run = runOf(child)
     runs.push(run)
     return run
   }
