@@ -26,6 +26,7 @@ export async function run(argv: string[]): Promise<number> {
     ...asked,
     mode: "start",
     prepare: async (databaseUrl, stopped) => {
+      stopped.throwIfAborted()
       process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)
       process.env.HUIWU_URL = address
       // Neither keeps two processors busy, so they run side by side. When one fails, the other is ended.

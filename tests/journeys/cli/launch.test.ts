@@ -1,11 +1,11 @@
-import { execFileSync } from "node:child_process"
+import { execFileSync, spawn } from "node:child_process"
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { placeOf } from "@/lib/platform/postgres/place"
 import { runningPid } from "@/lib/platform/postgres/server"
-import { type Run, runScript, said } from "@/tests/support/crash"
+import { type Run, runOf, runScript, said } from "@/tests/support/crash"
 import { freePort } from "@/tests/support/free-port"
 
 const data = mkdtempSync(path.join(tmpdir(), "huiwu-launch-"))
@@ -86,6 +86,16 @@ test("an app whose launcher was killed leaves, and the next start takes over wha
   second.child.kill("SIGINT")
   expect(await second.ended).toBe(0)
   expect(runningPid(placeOf(data))).toBeNull()
+})
+
+test("a demo that is stopped while its database is being made does not go on to load the sample", async () => {
+  const own = path.join(data, "demo")
+  const run = runOf(spawn(process.execPath, ["bin/huiwu.mjs", "demo", "--port", String(port), "--data", own]))
+  await said(run, /PostgreSQL/)
+  run.child.kill("SIGTERM")
+  expect(await run.ended).toBe(0)
+  expect(run.output()).not.toMatch(/Loading the sample: [1-9]/)
+  expect(runningPid(placeOf(own))).toBeNull()
 })
 
 /** Until nobody answers any more. */
