@@ -7,9 +7,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { instantOf, shortDay } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
-import { eventCounts } from "@/lib/readiness/queries/nav-marks"
 import { ServerTroubles } from "./server-troubles"
-import { waitingMarks } from "./waiting-marks"
 
 /** The layout of an event's pages: its name, days and navigation. Callers check permissions. */
 export async function EventFrame({
@@ -21,25 +19,14 @@ export async function EventFrame({
   access: EventAccess
   children: ReactNode
 }) {
-  const now = clock.now()
-  const [locale, t, counts, waiting, stage] = await Promise.all([
-    getLocale(),
-    getTranslations("events"),
-    eventCounts(actor, event, now),
-    waitingMarks(actor, now, event.id),
-    eventStage(event, now),
-  ])
+  const [locale, t, stage] = await Promise.all([getLocale(), getTranslations("events"), eventStage(event, clock.now())])
   const day = (iso: string) => {
     const noon = instantOf(iso, "12:00", event.zone)
     return noon ? shortDay(noon, event.zone, locale as Locale) : iso
   }
   const days = t("list.span", { from: day(event.startsOn), to: day(event.endsOn) })
   return (
-    <OfficeShell
-      actor={actor}
-      event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership }}
-      marks={{ counts, waiting }}
-    >
+    <OfficeShell actor={actor} event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership }}>
       <ServerTroubles actor={actor} />
       {children}
     </OfficeShell>

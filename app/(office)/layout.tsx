@@ -1,6 +1,7 @@
 import "../fonts/web-fonts"
 import type { ReactNode } from "react"
 import { AllWords } from "@/components/shell/all-words"
+import { FileProgress } from "@/components/shell/file-progress"
 import { TypedWorkGuard } from "@/components/ui/typed-work-guard"
 import { requireActor } from "@/lib/platform/auth"
 
@@ -11,6 +12,7 @@ export default async function OfficeLayout({ children }: { children: ReactNode }
     <AllWords>
       <TypedWorkGuard />
       {children}
+      <FileProgress />
     </AllWords>
   )
 }

@@ -9,7 +9,7 @@ import { UnwaiveButton, WaiveButton, type WaiverActions } from "./waive-button"
 import { WaivedBy, type Waiver } from "./waived-by"
 
 /** A finding as text, with its best cure if one was computed. */
-type FindingLine = {
+export type FindingLine = {
   readonly finding: Finding & { readonly waived: Waiver | null }
   readonly text: string
   readonly cure?: { readonly action: Cure["action"]; readonly path: string; readonly text: string } | null

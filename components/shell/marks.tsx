@@ -1,4 +1,8 @@
+"use client"
+
 import { useTranslations } from "next-intl"
+import { createContext, type ReactNode, useContext } from "react"
+import { useBackground } from "@/components/ui/use-background"
 import type { NavCount } from "@/lib/readiness/queries/nav-marks"
 import type { MenuPage } from "./menu"
 
@@ -10,9 +14,21 @@ export type NavMarks = {
 
 const TONES = { quiet: "text-ink-2", attention: "text-amber", alarm: "text-seal" } as const
 
+const MarksContext = createContext<NavMarks | null>(null)
+
+type LoaderProps = { eventId?: string; drawing: string; children: ReactNode }
+
+/** Fetches the numbers of a menu after its page, because they ask every noun and run every check. */
+export function MarksLoader({ eventId, drawing, children }: LoaderProps) {
+  const marks = useBackground<NavMarks>(`/api/background/menu${eventId ? `?event=${eventId}` : ""}`, drawing)
+  return <MarksContext.Provider value={marks}>{children}</MarksContext.Provider>
+}
+
 /** The numbers of some pages. A filled pill counts what waits for the user; plain text is any other count. */
-export function Marks({ marks, keys }: { marks: NavMarks; keys: readonly MenuPage["key"][] }) {
+export function Marks({ keys }: { keys: readonly MenuPage["key"][] }) {
   const t = useTranslations("shell")
+  const marks = useContext(MarksContext)
+  if (!marks) return null
   const counted = keys.includes("today") ? (["today"] as const) : keys
   const waiting = counted.reduce((sum, key) => sum + (marks.waiting[key] ?? 0), 0)
   const count = keys.map((key) => marks.counts[key]).find((found) => found && found.count > 0)

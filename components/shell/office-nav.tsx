@@ -7,7 +7,7 @@ import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import type { EventStage } from "@/lib/events/rules/stage"
 import { helpAddress } from "./help-address"
-import { Marks, type NavMarks } from "./marks"
+import { Marks } from "./marks"
 import { type MenuPage, pageAt } from "./menu"
 import { EVENT_MENU, OFFICE_MENU } from "./pages"
 
@@ -15,7 +15,6 @@ export type NavEvent = { shortTitle: string; days: string; stage: EventStage }
 
 type Props = {
   pages: readonly MenuPage[]
-  marks: NavMarks
   /** The event whose menu this is; undefined for the office's. */
   event?: NavEvent
   /** Gives each page an entry of its own, for those who have little else than settings. */
@@ -23,7 +22,7 @@ type Props = {
 }
 
 /** The menu of the office or of an event, with settings and help at its foot. */
-export function OfficeNav({ pages, marks, event, flat }: Props) {
+export function OfficeNav({ pages, event, flat }: Props) {
   const t = useTranslations("shell")
   const path = usePathname()
   const current = pageAt(pages, path)
@@ -38,7 +37,7 @@ export function OfficeNav({ pages, marks, event, flat }: Props) {
   const foot = "flex min-h-7 items-center gap-1.5 px-2.5 text-[14px] no-underline hover:text-ink"
   return (
     <nav aria-label={t("nav.label")} className="flex flex-1 flex-col gap-0.5 overflow-y-auto">
-      {event ? <EventCard event={event} marks={marks} /> : null}
+      {event ? <EventCard event={event} /> : null}
       {entries.map(({ name, parts }) => {
         const isCurrent = current !== undefined && parts.includes(current)
         return parts[0] ? (
@@ -53,7 +52,7 @@ export function OfficeNav({ pages, marks, event, flat }: Props) {
             style={{ boxShadow: isCurrent ? "inset 2px 0 0 #b3261e" : undefined }}
           >
             <span className="min-w-0 flex-1">{name}</span>
-            <Marks marks={marks} keys={parts.map(({ key }) => key)} />
+            <Marks keys={parts.map(({ key }) => key)} />
           </Link>
         ) : null
       })}
@@ -70,7 +69,7 @@ export function OfficeNav({ pages, marks, event, flat }: Props) {
             className={classNames(foot, current?.entry === "settings" ? "font-semibold text-ink" : "text-ink-2")}
           >
             {t("entries.settings")}
-            <Marks marks={marks} keys={settings.map(({ key }) => key)} />
+            <Marks keys={settings.map(({ key }) => key)} />
           </Link>
         ) : null}
         <Link href={helpAddress(path)} className={classNames(foot, "text-ink-2")}>
@@ -82,7 +81,7 @@ export function OfficeNav({ pages, marks, event, flat }: Props) {
 }
 
 /** The event that is open, and the way back to the office. */
-function EventCard({ event, marks }: { event: NavEvent; marks: NavMarks }) {
+function EventCard({ event }: { event: NavEvent }) {
   const t = useTranslations("shell")
   return (
     <Link
@@ -91,7 +90,7 @@ function EventCard({ event, marks }: { event: NavEvent; marks: NavMarks }) {
     >
       <span className="flex items-center justify-between text-[13px] text-ink-2">
         {t("toOffice")}
-        <Marks marks={marks} keys={["today"]} />
+        <Marks keys={["today"]} />
       </span>
       <span className="block font-semibold leading-snug">{event.shortTitle}</span>
       <span className="block text-[13px] text-ink-2">

@@ -4,7 +4,7 @@ import { Link } from "@/components/ui/link"
 import type { Membership } from "@/lib/events/schema"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { LanguageSwitch } from "./language-switch"
-import type { NavMarks } from "./marks"
+import { MarksLoader } from "./marks"
 import { eventMenuOf, officeMenuOf } from "./menu"
 import { type NavEvent, OfficeNav } from "./office-nav"
 import { PartTabs } from "./part-tabs"
@@ -17,7 +17,6 @@ export async function OfficeShell({
   actor,
   event,
   wayBack,
-  marks,
   children,
 }: {
   actor: UserActor
@@ -25,7 +24,6 @@ export async function OfficeShell({
   event?: NavEvent & { id: string; membership: Membership }
   /** Stands above the page in place of the tabs, on the pages of a small meeting. */
   wayBack?: { href: string; title: string }
-  marks: NavMarks
   children: ReactNode
 }) {
   const t = await getTranslations("shell")
@@ -40,40 +38,42 @@ export async function OfficeShell({
       >
         {t("skip")}
       </a>
-      <SideDrawer title={event?.shortTitle ?? t("product")} menuLabel={t("menu")} closeLabel={t("close")}>
-        <Link href="/today" className="mb-3 flex items-center gap-2.5 px-1 text-ink no-underline">
-          <span
-            aria-hidden="true"
-            className="inline-flex h-7 w-7 items-center justify-center rounded-sm bg-seal font-serif text-[15px] text-white"
-          >
-            会
-          </span>
-          <span className="text-[18px]" style={{ letterSpacing: "0.1em" }}>
-            {t("product")}
-          </span>
-        </Link>
-        <SearchEverywhere eventId={event?.id ?? null} />
-        <OfficeNav pages={pages} event={named} marks={marks} flat={flat} />
-        <div className="mt-2 border-line border-t pt-2 text-[14px] text-ink-2">
-          <Link href="/my-account" className="flex min-h-7 items-center text-ink-2 underline">
-            {actor.name} · {t(`roles.${actor.role}`)}
+      <MarksLoader eventId={event?.id} drawing={crypto.randomUUID()}>
+        <SideDrawer title={event?.shortTitle ?? t("product")} menuLabel={t("menu")} closeLabel={t("close")}>
+          <Link href="/today" className="mb-3 flex items-center gap-2.5 px-1 text-ink no-underline">
+            <span
+              aria-hidden="true"
+              className="inline-flex h-7 w-7 items-center justify-center rounded-sm bg-seal font-serif text-[15px] text-white"
+            >
+              会
+            </span>
+            <span className="text-[18px]" style={{ letterSpacing: "0.1em" }}>
+              {t("product")}
+            </span>
           </Link>
-          <div className="flex items-center gap-3">
-            <SignOut />
-            <LanguageSwitch />
+          <SearchEverywhere eventId={event?.id ?? null} />
+          <OfficeNav pages={pages} event={named} flat={flat} />
+          <div className="mt-2 border-line border-t pt-2 text-[14px] text-ink-2">
+            <Link href="/my-account" className="flex min-h-7 items-center text-ink-2 underline">
+              {actor.name} · {t(`roles.${actor.role}`)}
+            </Link>
+            <div className="flex items-center gap-3">
+              <SignOut />
+              <LanguageSwitch />
+            </div>
           </div>
-        </div>
-      </SideDrawer>
-      <main id="main" tabIndex={-1} className="min-w-0 flex-1 px-4 py-4 outline-none lg:px-7 lg:py-6">
-        {wayBack ? (
-          <Link href={wayBack.href} className="no-print mb-3 inline-flex min-h-7 items-center text-[14px] text-blue">
-            {t("backTo", { title: wayBack.title })}
-          </Link>
-        ) : flat ? null : (
-          <PartTabs pages={pages} marks={marks} />
-        )}
-        {children}
-      </main>
+        </SideDrawer>
+        <main id="main" tabIndex={-1} className="min-w-0 flex-1 px-4 py-4 outline-none lg:px-7 lg:py-6">
+          {wayBack ? (
+            <Link href={wayBack.href} className="no-print mb-3 inline-flex min-h-7 items-center text-[14px] text-blue">
+              {t("backTo", { title: wayBack.title })}
+            </Link>
+          ) : flat ? null : (
+            <PartTabs pages={pages} />
+          )}
+          {children}
+        </main>
+      </MarksLoader>
     </div>
   )
 }

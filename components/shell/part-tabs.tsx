@@ -4,11 +4,11 @@ import { usePathname } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
-import { Marks, type NavMarks } from "./marks"
+import { Marks } from "./marks"
 import { type MenuPage, pageAt } from "./menu"
 
 /** The pages of the current entry of the menu, where it has several. They look unlike the tabs that a page has of its own. */
-export function PartTabs({ pages, marks }: { pages: readonly MenuPage[]; marks: NavMarks }) {
+export function PartTabs({ pages }: { pages: readonly MenuPage[] }) {
   const t = useTranslations("shell")
   const path = usePathname()
   const current = pageAt(pages, path)
@@ -30,7 +30,7 @@ export function PartTabs({ pages, marks }: { pages: readonly MenuPage[]; marks: 
           )}
         >
           {t(`nav.${key}`)}
-          <Marks marks={marks} keys={[key]} />
+          <Marks keys={[key]} />
         </Link>
       ))}
     </nav>

@@ -9,6 +9,8 @@ type Asker = {
   user: string
   /** As lib/platform/client-address.ts found it. */
   readonly address: string
+  /** The address that was asked for, without its parameters. */
+  readonly path?: string
   /** Aborted when the connection closes before the answer is sent. */
   readonly gone?: AbortSignal
   /** Waits for the turn of this request among those of its user. Undefined once it has been answered. */
@@ -16,12 +18,21 @@ type Asker = {
 }
 
 // The bundles of pages, route handlers and instrumentation have modules of their own, but one global object.
-const shared = globalThis as typeof globalThis & { huiwuAsker?: AsyncLocalStorage<Asker> }
+const shared = globalThis as typeof globalThis & { huiwuAsker?: AsyncLocalStorage<Asker>; huiwuUnanswered?: Set<Asker> }
 shared.huiwuAsker ??= new AsyncLocalStorage<Asker>()
+shared.huiwuUnanswered ??= new Set()
 const askers = shared.huiwuAsker
+const unanswered = shared.huiwuUnanswered
+
+/** What a page asks for by itself under this path takes turns apart from what its user does. */
+const BACKGROUND = "/api/background/"
 
 /** Undefined outside requests: command line, tests, what the server does by itself. */
 export const asker = (): Readonly<Asker> | undefined => askers.getStore()
+
+/** Whether this process is still answering a request of this user for this path. */
+export const isWaitingFor = (user: string, path: string): boolean =>
+  [...unanswered].some((from) => from.user === user && from.path === path)
 
 /** Does `work` for somebody whose request another process is answering. */
 export const asking = <T>(from: Asker, work: () => T): T => askers.run(from, work)
@@ -41,15 +52,19 @@ export function noteAskers(): void {
     const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
     const left = new AbortController()
     const answered = new Promise<void>((resolve) => response.once("close", resolve))
+    const [path = ""] = (request.url ?? "").split("?")
     let taken: Promise<void> | undefined
     const turn = (user: string): Promise<void> => {
-      taken ??= takeTurn(user, answered)
+      taken ??= takeTurn(path.startsWith(BACKGROUND) ? `${user} background` : user, answered)
       return taken
     }
-    const from: Asker = { user: "", address: String(request.headers["x-forwarded-for"] ?? ""), gone: left.signal, turn }
+    const address = String(request.headers["x-forwarded-for"] ?? "")
+    const from: Asker = { user: "", address, path, gone: left.signal, turn }
+    unanswered.add(from)
     // These promises carry the askers of earlier requests: kept, they would hold every request ever answered in memory.
     void answered.then(() => {
       from.turn = undefined
+      unanswered.delete(from)
       if (!response.writableFinished) left.abort()
     })
     askers.enterWith(from)

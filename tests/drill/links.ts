@@ -23,12 +23,23 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
         input,
       )
     }
+    // After an edit the browser fetches the numbers of the menu and the findings below the board.
+    const numbers = () =>
+      Promise.all(
+        ["menu", "findings"].map(async (name) => {
+          const headers = { cookie: `${cookie.name}=${cookie.value}` }
+          const answer = await fetch(`${product.address}/api/background/${name}?event=${eventId}`, { headers })
+          if (!answer.ok) throw new Error(`${name}: ${answer.status}`)
+          await answer.text()
+        }),
+      )
     // A server that has just started compiles its first pages.
     for (const link of links) await fetch(product.address + link).then((answer) => answer.text())
-    for (let turn = -5; turn < 0; turn++) await edit(turn)
+    for (let turn = -5; turn < 0; turn++) await edit(turn).then(numbers)
     const alone = await middleOf(5, () => edit(-6))
     const pages: number[] = []
     const edits: number[] = []
+    const later: number[] = []
     const refused = new Set<string>()
     let failed = 0
     const end = Date.now() + seconds * 1000
@@ -50,7 +61,8 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
         const { ms, value } = await timed(() => edit(turn))
         edits.push(ms)
         if (value.refused !== null) refused.add(`${value.status} ${value.refused}`)
-        await pause(500)
+        const [counted] = await Promise.all([timed(numbers), pause(500)])
+        later.push(counted.ms)
       }
     }
     await Promise.all([organiser(), ...Array.from({ length: delegates }, delegate)])
@@ -69,5 +81,6 @@ export const drill = ({ seconds, times: delegates }: Bounds): Promise<BenchLine[
       },
       { name: "… pages that failed", value: failed, unit: "", limit: 0 },
       { name: "… an organiser's edit meanwhile: p95", value: within(edits, 0.95), unit: "ms", limit: 500, note: told },
+      { name: "… the numbers of the menu, after the edit: p95", value: within(later, 0.95), unit: "ms", limit: 2000 },
     ]
   })

@@ -1,8 +1,10 @@
 import { Workbook } from "exceljs"
+import pg from "pg"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { axe } from "@/tests/support/axe"
 import { useBrowser } from "@/tests/support/browser"
+import { product } from "@/tests/support/product"
 import { rows, sample } from "../steps/database"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 
@@ -112,4 +114,21 @@ test("English paper, the draft, and what is not there", async () => {
   const english = await fetched(page, schedule)
   expect(english.bytes.subarray(0, 5).toString("latin1")).toBe("%PDF-")
   expect(english.name).toMatch(/\.pdf$/)
+})
+
+test("a paper that takes long says for how long it is being made, until it has come", async () => {
+  const { page } = await desk()
+  const blocker = new pg.Client({ connectionString: product().databaseUrl })
+  await blocker.connect()
+  const making = page.getByRole("status").filter({ hasText: "正在生成文件" })
+  try {
+    // A print is recorded before it is sent.
+    await blocker.query(`BEGIN; LOCK TABLE "AuditEntry" IN EXCLUSIVE MODE`)
+    await page.locator('a[href*="/documents/seat-chart"]').first().click()
+    await making.waitFor()
+    await page.getByText(/^已用时 ([5-9]|\d\d) 秒$/).waitFor()
+  } finally {
+    await blocker.end()
+  }
+  await making.waitFor({ state: "detached" })
 })

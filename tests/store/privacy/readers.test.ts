@@ -159,6 +159,8 @@ function variantsOf(path: string): Asked[] {
     "app/(office)/events/[eventId]/tasks/person/[participationId]/page.tsx": [
       { params: { participationId: event.workerId } },
     ],
+    "/api/background/menu": [{ search: "" }, { search: `event=${event.params.eventId}` }],
+    "/api/background/findings": [{ search: `event=${event.params.eventId}` }],
     "/api/search": ["赵四", "电池", "137"].map((text) => ({ search: `q=${text}&event=${event.params.eventId}` })),
   }
   return variants[path] ?? []

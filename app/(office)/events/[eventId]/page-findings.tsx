@@ -11,7 +11,7 @@ type Props = {
   actor: UserActor
   eventId: string
   meetingId?: string
-  page: "schedule" | "tasks" | "here"
+  page: "tasks" | "here"
   mendedAt: readonly MendPage[]
 }
 
@@ -20,12 +20,12 @@ export async function PageFindings({ actor, eventId, meetingId, page, mendedAt }
   const [found, t] = await Promise.all([findingsOfPages(actor, eventId, mendedAt), getTranslations("findings")])
   const findings = found?.findings.filter(({ meetingIds }) => !meetingId || meetingIds.includes(meetingId)) ?? []
   if (!found || findings.length === 0) return null
+  const words = findingWords(await currentLocale(), found.event.zone)
   return (
     <div className="mt-4">
       <FindingsPanel
         event={found.event}
-        findings={findings}
-        words={findingWords(await currentLocale(), found.event.zone)}
+        lines={findings.map((finding) => ({ finding, text: words.finding(finding) }))}
         title={t(`ofPage.${page}`)}
         waiving={found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null}
       />

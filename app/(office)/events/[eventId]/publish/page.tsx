@@ -104,8 +104,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
         ) : null}
         <FindingsPanel
           event={event}
-          findings={[...blockers, ...waived]}
-          words={words}
+          lines={[...blockers, ...waived].map((finding) => ({ finding, text: words.finding(finding) }))}
           title={t("blockers")}
           aside={t("blockersAside", { warnings: warnings.length, waived: waived.length })}
           empty={blockers.length === 0 ? <EmptyState title={t("blockersNone")} /> : null}

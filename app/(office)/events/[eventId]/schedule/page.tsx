@@ -1,7 +1,6 @@
 import { headers } from "next/headers"
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
-import { Suspense } from "react"
 import type { BoardDay, Placement } from "@/components/schedule/board-geometry"
 import { ScheduleDesk } from "@/components/schedule/schedule-desk"
 import { Provisional } from "@/components/ui/provisional"
@@ -27,7 +26,6 @@ import { venuesFor } from "@/lib/venues/queries/rooms"
 import { askForRoomAction, confirmRoomAction } from "../../../rooms/actions"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { turnStepAction } from "../history/actions"
-import { PageFindings } from "../page-findings"
 import {
   cancelMeetingAction,
   copyMeetingAction,
@@ -39,6 +37,7 @@ import {
   setAgendaAction,
   updateMeetingAction,
 } from "./actions"
+import { OtherFindings } from "./other-findings"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("schedule"))("title") }
@@ -96,6 +95,7 @@ export default async function SchedulePage({
   const narrow = /Mobi/.test((await headers()).get("user-agent") ?? "")
   // The board does not need personal data.
   const participants = found.plan.participants.map(openPart)
+  const waiving = found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null
   return (
     <>
       <ScheduleDesk
@@ -131,21 +131,20 @@ export default async function SchedulePage({
         }}
         preview={previewMoveAction}
         approval={{ ...roomYes, actions: { ask: askForRoomAction, confirm: confirmRoomAction } }}
-        waiving={found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null}
+        waiving={waiving}
       />
       <Provisional
         years={provisionalYears(found.event.startsOn, found.event.endsOn, found.plan.settings?.ownDays)}
         className="my-2 text-sm"
       />
       {/* Conflicts are part of the board, which finds them anew with each step. */}
-      <Suspense>
-        <PageFindings
-          actor={actor}
-          eventId={eventId}
-          page="schedule"
-          mendedAt={["seating", "releases", "tasks", "print"]}
+      {mayReadFindings(actor) ? (
+        <OtherFindings
+          event={{ id: eventId, zone: found.event.zone }}
+          drawing={crypto.randomUUID()}
+          waiving={waiving}
         />
-      </Suspense>
+      ) : null}
     </>
   )
 }
