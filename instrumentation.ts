@@ -16,12 +16,12 @@ export async function register(): Promise<void> {
     const { countAnswers } = await import("./lib/platform/metrics")
     countAnswers()
     const { takeShortCut } = await import("./lib/platform/short-cut")
-    takeShortCut((await import("./lib/materials/store/picture")).pictureShortCut)
+    takeShortCut((await import("./lib/day/materials/store/picture")).pictureShortCut)
     const { collectWhenIdle } = await import("./lib/platform/idle-memory")
     collectWhenIdle()
     // The server that `huiwu doctor` starts for a moment must send, erase and seal nothing.
     if (process.env.HUIWU_DOCTOR_TRIAL) return
-    const { startJobs } = await import("./lib/jobs/store")
+    const { startJobs } = await import("./lib/workflows/jobs/store")
     startJobs()
   }
 }

@@ -1,6 +1,6 @@
 import { type NextRequest, NextResponse } from "next/server"
 import { KEEP_PRESSES } from "@/components/ui/keep-presses"
-import { problemOf, responseOf } from "@/lib/api/store/answers"
+import { problemOf, responseOf } from "@/lib/workflows/api/store/answers"
 import { isReadablePath, refuseParameters, unreadableParameters } from "@/lib/platform/address"
 import { awayPage } from "@/lib/platform/away-page"
 import { isDatabaseAway } from "@/lib/platform/database-presence"

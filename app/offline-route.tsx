@@ -55,7 +55,7 @@ export async function emptyShell({ locale, title, page, words, bundle }: Shell):
 }
 
 type OfflinePage = {
-  /** Its name in components/offline/pages.ts. */
+  /** Its name in components/workflows/offline/pages.ts. */
   readonly page: string
   readonly title: (locale: Locale) => string
   /** The namespaces of messages that it uses. */

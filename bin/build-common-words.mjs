@@ -1,5 +1,5 @@
 /**
- * Writes lib/accounts/data/common-words.json: short hashes of the words people make passwords of. They come from
+ * Writes lib/core/accounts/data/common-words.json: short hashes of the words people make passwords of. They come from
  * bin/common-words.txt and from the list of the npm package @zxcvbn-ts/language-common (Mark Burnett's passwords, released into the
  * public domain), which is unpacked beside the repository first:
  *
@@ -21,13 +21,13 @@ const words = new Set([
   ...own.filter((line) => line !== "" && !line.startsWith("#")),
   ...passwords.flatMap((password) => password.toLowerCase().match(/[a-z]{4,}/g) ?? []),
 ])
-/** The first four bytes, as lib/accounts/rules/common-words.ts reads them. */
+/** The first four bytes, as lib/core/accounts/rules/common-words.ts reads them. */
 const hashes = [...words]
   .map((word) => createHash("sha256").update(word).digest().readUInt32BE(0))
   .sort((a, b) => a - b)
 const packed = Buffer.alloc(hashes.length * 4)
 for (const [index, hash] of hashes.entries()) packed.writeUInt32BE(hash, index * 4)
 const source = "Mark Burnett, ten million passwords (public domain), by way of @zxcvbn-ts/language-common (MIT)"
-const file = new URL("../lib/accounts/data/common-words.json", import.meta.url)
+const file = new URL("../lib/core/accounts/data/common-words.json", import.meta.url)
 writeFileSync(file, `${JSON.stringify({ source, hashes: packed.toString("base64") }, null, 2)}\n`)
 console.log(`${words.size} words`)

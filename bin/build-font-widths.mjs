@@ -1,5 +1,5 @@
 /**
- * Writes lib/documents/data/widths.json: how wide the print fonts set the letters that are not one em wide, in
+ * Writes lib/session/documents/data/widths.json: how wide the print fonts set the letters that are not one em wide, in
  * hundredths of an em. Run after a print font changed:
  *
  *   node bin/build-font-widths.mjs
@@ -52,4 +52,4 @@ const table = Object.fromEntries(
   ]),
 )
 const text = JSON.stringify(table).replaceAll('{"from"', '\n{"from"')
-writeFileSync(new URL("../lib/documents/data/widths.json", import.meta.url), `${text}\n`)
+writeFileSync(new URL("../lib/session/documents/data/widths.json", import.meta.url), `${text}\n`)

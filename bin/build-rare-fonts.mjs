@@ -8,7 +8,7 @@ import subsetFont from "subset-font"
 const require = createRequire(import.meta.url)
 const css = readFileSync(require.resolve("@fontsource-variable/noto-sans-sc/index.css"), "utf8")
 const file = require.resolve("@expo-google-fonts/noto-sans-sc/400Regular/NotoSansSC_400Regular.ttf")
-const { table } = JSON.parse(readFileSync(new URL("../lib/names/data/strokes.json", import.meta.url), "utf8"))
+const { table } = JSON.parse(readFileSync(new URL("../lib/core/names/data/strokes.json", import.meta.url), "utf8"))
 
 const covered = new Set()
 for (const [, list] of css.matchAll(/unicode-range:([^;}]*)/g))

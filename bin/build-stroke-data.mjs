@@ -1,5 +1,5 @@
 /**
- * Writes lib/names/data/strokes.json from the two npm packages and the files in bin/stroke-data.
+ * Writes lib/core/names/data/strokes.json from the two npm packages and the files in bin/stroke-data.
  *
  *   node bin/build-stroke-data.mjs
  *
@@ -82,6 +82,6 @@ const data = {
   strokes: [...official, ...others].map((char) => strokes.get(char) ?? "").join(","),
   structure,
 }
-writeFileSync(new URL("../lib/names/data/strokes.json", import.meta.url), `${JSON.stringify(data, null, 1)}\n`)
+writeFileSync(new URL("../lib/core/names/data/strokes.json", import.meta.url), `${JSON.stringify(data, null, 1)}\n`)
 const unknown = official.filter((char) => !strokes.has(char))
 console.log(`${strokes.size} characters; ${unknown.length} of the table unknown: ${unknown.join("")}`)

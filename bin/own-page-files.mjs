@@ -14,14 +14,14 @@ const SOURCES = [
   "./p",
   "./n",
   "./screen",
-  "../components/itinerary",
+  "../components/session/itinerary",
   "../components/follow-up",
   "../components/ui/badge.tsx",
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",
 ]
-const DOOR_SOURCES = ["../components/check-in", "../components/ui/{field,field-group,panel,segmented,thumb-button}.tsx"]
-const OFFLINE_SOURCES = [...DOOR_SOURCES, "../components/offline", "../components/ui/badge.tsx"]
+const DOOR_SOURCES = ["../components/day/check-in", "../components/ui/{field,field-group,panel,segmented,thumb-button}.tsx"]
+const OFFLINE_SOURCES = [...DOOR_SOURCES, "../components/workflows/offline", "../components/ui/badge.tsx"]
 
 async function styles(from, sources) {
   const only = ['@import "tailwindcss" source(none);', ...sources.map((source) => `@source "${source}";`)].join("\n")
@@ -75,8 +75,8 @@ export async function writeOwnPageFiles(at) {
     }
   }
   const addresses = {
-    checkIn: await bundle("components/check-in/main.tsx", DOOR_SOURCES),
-    offline: await bundle("components/offline/main.tsx", OFFLINE_SOURCES),
+    checkIn: await bundle("components/day/check-in/main.tsx", DOOR_SOURCES),
+    offline: await bundle("components/workflows/offline/main.tsx", OFFLINE_SOURCES),
     styles: `${page}/page.css`,
     script: `${page}/page.js`,
     rareFont: `${fonts}/rare.css`,

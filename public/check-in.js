@@ -1,5 +1,5 @@
 // The service worker of the page at a door, and of each other page that works without a network. Its scope is the page's address,
-// and its cache is named after that. The page fills the cache (components/offline/keep-page.ts); its data are in IndexedDB.
+// and its cache is named after that. The page fills the cache (components/workflows/offline/keep-page.ts); its data are in IndexedDB.
 const home = new URL(self.registration.scope).pathname
 const kept = (request) => caches.match(request, { cacheName: home.slice(1), ignoreSearch: true, ignoreVary: true })
 /** On a network that neither answers nor fails, the kept page is shown after this time (milliseconds). */

@@ -44,12 +44,12 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "layers point downwards",
-      { "lib/platform/a.ts": `import type { P } from "@/lib/people/schema"` },
+      { "lib/platform/a.ts": `import type { P } from "@/lib/core/people/schema"` },
       { "lib/platform/a.ts": `import { x } from "@/lib/kernel/x"` },
     ],
     [
       "layers point downwards",
-      { "lib/people/store.ts": `import { x } from "../../components/ui/x"` },
+      { "lib/core/people/store.ts": `import { x } from "../../components/ui/x"` },
       { "components/ui/y.tsx": `import { x } from "./x"` },
     ],
     [
@@ -64,47 +64,47 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "layers point downwards",
-      { "lib/duty/queries.ts": `import { NOUNS } from "@/lib/nouns/list"`, "lib/nouns/list.ts": "" },
-      { "lib/privacy/queries.ts": `import { NOUNS } from "@/lib/nouns/list"`, "lib/nouns/list.ts": "" },
+      { "lib/day/duty/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`, "lib/workflows/nouns/list.ts": "" },
+      { "lib/workflows/privacy/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`, "lib/workflows/nouns/list.ts": "" },
     ],
     [
       "rules, schema and policy are pure",
-      { "lib/people/rules/a.ts": `import { clock } from "@/lib/platform/clock"` },
-      { "lib/people/store.ts": `import { clock } from "@/lib/platform/clock"` },
+      { "lib/core/people/rules/a.ts": `import { clock } from "@/lib/platform/clock"` },
+      { "lib/core/people/store.ts": `import { clock } from "@/lib/platform/clock"` },
     ],
     [
       "rules, schema and policy are pure",
-      { "lib/people/schema.ts": `import { readFile } from "node:fs/promises"` },
-      { "lib/people/schema.ts": `import { z } from "zod"` },
+      { "lib/core/people/schema.ts": `import { readFile } from "node:fs/promises"` },
+      { "lib/core/people/schema.ts": `import { z } from "zod"` },
     ],
     [
       "rules, schema and policy are pure",
-      { "lib/people/policy.ts": `import { find } from "./queries/find"` },
-      { "lib/people/policy.ts": `import type { P } from "./schema"` },
+      { "lib/core/people/policy.ts": `import { find } from "./queries/find"` },
+      { "lib/core/people/policy.ts": `import type { P } from "./schema"` },
     ],
     [
       "rules, schema and policy are pure",
-      { "lib/people/rules/token.ts": `import { randomBytes } from "node:crypto"` },
-      { "lib/people/rules/token.ts": `import { createHash, createHmac } from "node:crypto"` },
+      { "lib/core/people/rules/token.ts": `import { randomBytes } from "node:crypto"` },
+      { "lib/core/people/rules/token.ts": `import { createHash, createHmac } from "node:crypto"` },
     ],
     [
       "only queries, store and platform touch Prisma",
       { "app/page.tsx": `import type { Person } from "@/lib/generated/prisma/client"` },
-      { "lib/people/queries/a.ts": `import type { Person } from "@/lib/generated/prisma/client"` },
+      { "lib/core/people/queries/a.ts": `import type { Person } from "@/lib/generated/prisma/client"` },
     ],
     [
       "only queries, store and platform touch Prisma",
-      { "lib/people/templates/a.ts": `import { db } from "@/lib/platform/db"` },
-      { "lib/people/templates/a.ts": `import { reason } from "@/lib/platform/db-errors"` },
+      { "lib/core/people/templates/a.ts": `import { db } from "@/lib/platform/db"` },
+      { "lib/core/people/templates/a.ts": `import { reason } from "@/lib/platform/db-errors"` },
     ],
     [
       "nouns import only lower nouns",
-      { "lib/people/rules.ts": `import { a } from "@/lib/seating/rules"` },
-      { "lib/seating/rules.ts": `import { a } from "@/lib/people/rules"` },
+      { "lib/core/people/rules.ts": `import { a } from "@/lib/seating/rules"` },
+      { "lib/seating/rules.ts": `import { a } from "@/lib/core/people/rules"` },
     ],
     [
       "only actions.ts revalidates",
-      { "lib/people/store.ts": `import { revalidatePath } from "next/cache"` },
+      { "lib/core/people/store.ts": `import { revalidatePath } from "next/cache"` },
       { "app/(office)/people/actions.ts": `import { revalidatePath } from "next/cache"` },
     ],
     [
@@ -114,20 +114,20 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "components have no data access",
-      { "components/a/b.tsx": `import { list } from "@/lib/people/queries/list"` },
-      { "components/a/b.tsx": `import type { Row } from "@/lib/people/queries/list"` },
+      { "components/a/b.tsx": `import { list } from "@/lib/core/people/queries/list"` },
+      { "components/a/b.tsx": `import type { Row } from "@/lib/core/people/queries/list"` },
     ],
     [
       "components have no data access",
       { "components/a/b.tsx": `import { env } from "@/lib/platform/env"` },
-      { "components/a/b.tsx": `import { sort } from "@/lib/people/rules/sort"` },
+      { "components/a/b.tsx": `import { sort } from "@/lib/core/people/rules/sort"` },
     ],
-    ["a noun has the closed set of rooms", { "lib/people/utils.ts": "" }, { "lib/people/rules/sort.ts": "" }],
-    ["a noun has the closed set of rooms", { "lib/helpers/rules.ts": "" }, { "lib/venues/rules.ts": "" }],
+    ["a noun has the closed set of rooms", { "lib/core/people/utils.ts": "" }, { "lib/core/people/rules/sort.ts": "" }],
+    ["a noun has the closed set of rooms", { "lib/helpers/rules.ts": "" }, { "lib/core/venues/rules.ts": "" }],
     [
       "what has one home is not written twice",
-      { "lib/people/rules.ts": 'const text = names.join("、")' },
-      { "lib/people/rules.ts": "const text = listed(names, locale)" },
+      { "lib/core/people/rules.ts": 'const text = names.join("、")' },
+      { "lib/core/people/rules.ts": "const text = listed(names, locale)" },
     ],
     [
       "what has one home is not written twice",
@@ -150,8 +150,8 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ]),
     [
       "no file is longer than 300 lines",
-      { "lib/people/store.ts": "\n".repeat(301) },
-      { "lib/people/store.ts": "\n".repeat(300) },
+      { "lib/core/people/store.ts": "\n".repeat(301) },
+      { "lib/core/people/store.ts": "\n".repeat(300) },
     ],
     [
       "functions have at most 120 lines and 12 unexplained props",
@@ -161,14 +161,14 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     [
       "functions have at most 120 lines and 12 unexplained props",
       {
-        "lib/people/store.ts": `export const save = (a: A) =>\n  inTransaction(async () => {\n${"    b()\n".repeat(118)}  })\n`,
+        "lib/core/people/store.ts": `export const save = (a: A) =>\n  inTransaction(async () => {\n${"    b()\n".repeat(118)}  })\n`,
       },
-      { "lib/people/schema.ts": `export const TABLE = {\n${"  a: 1,\n".repeat(119)}}\n` },
+      { "lib/core/people/schema.ts": `export const TABLE = {\n${"  a: 1,\n".repeat(119)}}\n` },
     ],
     [
       "functions have at most 120 lines and 12 unexplained props",
-      { "lib/people/rules.ts": `export const TABLE = {\n  a: () => {\n${"    b()\n".repeat(119)}  },\n}\n` },
-      { "lib/people/rules.ts": `export const TABLE = {\n${"  a: () => b(),\n".repeat(200)}}\n` },
+      { "lib/core/people/rules.ts": `export const TABLE = {\n  a: () => {\n${"    b()\n".repeat(119)}  },\n}\n` },
+      { "lib/core/people/rules.ts": `export const TABLE = {\n${"  a: () => b(),\n".repeat(200)}}\n` },
     ],
     [
       "functions have at most 120 lines and 12 unexplained props",
@@ -182,8 +182,8 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "severities are compared by lib/kernel/severity.ts alone",
-      { "lib/people/rules.ts": `found.filter(({ severity }) => severity !== "warning")` },
-      { "lib/people/rules.ts": `found.filter(blocksPublishing)`, "lib/sheets/import.ts": `severity === "warning"` },
+      { "lib/core/people/rules.ts": `found.filter(({ severity }) => severity !== "warning")` },
+      { "lib/core/people/rules.ts": `found.filter(blocksPublishing)`, "lib/kernel/sheets/import.ts": `severity === "warning"` },
     ],
     ["values are written one by one", { "lib/a.ts": "f({ ...{ a, b }, c })" }, { "lib/a.ts": "f({ ...rest, c })" }],
     [
@@ -205,8 +205,8 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ]),
     [
       "related rows are counted by groupBy or count",
-      { "lib/people/queries/a.ts": `select: { _count: { select: { rooms: true } } }` },
-      { "lib/people/queries/a.ts": `groupBy({ by: ["venueId"], where, _count: true })` },
+      { "lib/core/people/queries/a.ts": `select: { _count: { select: { rooms: true } } }` },
+      { "lib/core/people/queries/a.ts": `groupBy({ by: ["venueId"], where, _count: true })` },
     ],
     [
       "no file imports itself in a circle",

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { Callout } from "@/components/ui/panel"
-import { keyIsKeptElsewhere } from "@/lib/office/queries/backup-key"
+import { keyIsKeptElsewhere } from "@/lib/core/office/queries/backup-key"
 import { confirmKeyKeptAction } from "./admin/actions"
 
 /** Asks an administrator to keep a copy of the key of back-ups, until somebody confirms it. The launcher names the key. */

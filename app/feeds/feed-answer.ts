@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto"
 import { getLocale } from "next-intl/server"
-import { entryWords } from "@/lib/itineraries/queries/calendar-words"
-import { type Feed, feedText } from "@/lib/itineraries/templates/feeds"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
+import { type Feed, feedText } from "@/lib/session/itineraries/templates/feeds"
 import type { Locale } from "@/lib/kernel/locale"
-import { kindLabels } from "@/lib/meetings/queries/kind-labels"
+import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
 import { wordsFor } from "@/lib/platform/messages"
 
 export const hasTag = (asked: string | null, tag: string): boolean =>

@@ -1,9 +1,9 @@
 import type { Say } from "next-intl"
 import { Badge, type Tone } from "@/components/ui/badge"
-import type { Line } from "@/lib/follow-up/rules/figures"
-import type { Colour } from "@/lib/follow-up/rules/lamp"
-import { stateText } from "@/lib/follow-up/rules/words"
-import type { ItemState } from "@/lib/follow-up/schema/item"
+import type { Line } from "@/lib/follow-up/follow-up/rules/figures"
+import type { Colour } from "@/lib/follow-up/follow-up/rules/lamp"
+import { stateText } from "@/lib/follow-up/follow-up/rules/words"
+import type { ItemState } from "@/lib/follow-up/follow-up/schema/item"
 
 const TONES: Readonly<Record<Colour | ItemState, Tone>> = {
   red: "seal",

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import { dayText, stepText, type Wording } from "@/lib/follow-up/rules/words"
-import type { ShownStep } from "@/lib/follow-up/schema/item"
+import { dayText, stepText, type Wording } from "@/lib/follow-up/follow-up/rules/words"
+import type { ShownStep } from "@/lib/follow-up/follow-up/schema/item"
 
 type Props = {
   steps: readonly ShownStep[]

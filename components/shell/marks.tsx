@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useContext } from "react"
 import { useBackground } from "@/components/ui/use-background"
-import type { NavCount } from "@/lib/readiness/queries/nav-marks"
+import type { NavCount } from "@/lib/workflows/readiness/queries/nav-marks"
 import type { MenuPage } from "./menu"
 
 export type NavMarks = {

@@ -1,4 +1,4 @@
-import type { Membership } from "@/lib/events/schema"
+import type { Membership } from "@/lib/core/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import {
   EVENT_PAGES,

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
-import type { Membership } from "@/lib/events/schema"
+import type { Membership } from "@/lib/core/events/schema"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { LanguageSwitch } from "./language-switch"
 import { MarksLoader } from "./marks"

@@ -1,6 +1,6 @@
-import { mayBook } from "@/lib/bookings/policy"
-import { mayEditArea } from "@/lib/events/policy"
-import type { Area, Membership } from "@/lib/events/schema"
+import { mayBook } from "@/lib/schedule/bookings/policy"
+import { mayEditArea } from "@/lib/core/events/policy"
+import type { Area, Membership } from "@/lib/core/events/schema"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
 
 /**

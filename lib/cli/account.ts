@@ -10,12 +10,12 @@ type Deed = (userId: string, loginName: string) => Promise<Outcome<readonly stri
 
 const DEEDS = {
   unlock: async (userId, loginName) => {
-    const { unlockAccount } = await import("@/lib/accounts/store/access")
+    const { unlockAccount } = await import("@/lib/core/accounts/store/access")
     const done = await unlockAccount(OPERATOR, userId)
     return done.ok ? { ok: true, value: [`账号“${loginName}”已解除锁定。`, `“${loginName}” is unlocked.`] } : done
   },
   "reset-password": async (userId, loginName) => {
-    const { resetPassword } = await import("@/lib/accounts/store/accounts")
+    const { resetPassword } = await import("@/lib/core/accounts/store/accounts")
     const done = await resetPassword(OPERATOR, userId)
     if (!done.ok) return done
     const words = [
@@ -25,21 +25,21 @@ const DEEDS = {
     return { ok: true, value: [...words, "", `  ${done.value.password}`, ""] }
   },
   sessions: async (userId, loginName) => {
-    const { endSessions } = await import("@/lib/accounts/store/access")
+    const { endSessions } = await import("@/lib/core/accounts/store/access")
     const done = await endSessions(OPERATOR, userId)
     return done.ok
       ? { ok: true, value: [`账号“${loginName}”已在所有设备上退出登录。`, `“${loginName}” is signed out everywhere.`] }
       : done
   },
   "reset-second-factor": async (userId, loginName) => {
-    const { resetSecondFactor } = await import("@/lib/accounts/store/second-factor")
+    const { resetSecondFactor } = await import("@/lib/core/accounts/store/second-factor")
     const done = await resetSecondFactor(OPERATOR, userId)
     return done.ok
       ? { ok: true, value: [`账号“${loginName}”可仅凭密码登录。`, `“${loginName}” signs in by password alone.`] }
       : done
   },
   "one-administrator": async (userId, loginName) => {
-    const { endDivision } = await import("@/lib/accounts/store/officers")
+    const { endDivision } = await import("@/lib/core/accounts/store/officers")
     const done = await endDivision(OPERATOR, userId)
     const words = [
       `账号“${loginName}”现为管理员，三员分设已取消。`,
@@ -68,7 +68,7 @@ export async function run(what: keyof typeof DEEDS, argv: string[]): Promise<num
 
 async function doTo(what: keyof typeof DEEDS, typed: string): Promise<number> {
   const { db } = await import("@/lib/platform/db")
-  const { normaliseLoginName } = await import("@/lib/accounts/schema")
+  const { normaliseLoginName } = await import("@/lib/core/accounts/schema")
   const loginName = normaliseLoginName(typed)
   const user = await db().user.findUnique({ where: { loginName }, select: { id: true } })
   const done = user && (await DEEDS[what](user.id, loginName))

@@ -1,4 +1,4 @@
-import type { Verified } from "@/lib/audit/queries/verify"
+import type { Verified } from "@/lib/core/audit/queries/verify"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
 
@@ -44,12 +44,12 @@ export function report({ seals, entries, removed, erased, unsealed, faults, firs
 export async function run(argv: string[]): Promise<number> {
   const { data, rest } = options(argv)
   const [what, ...typed] = rest
-  const { typedAnchor } = await import("@/lib/audit/rules/chain")
+  const { typedAnchor } = await import("@/lib/core/audit/rules/chain")
   const anchor = typed.length > 0 ? typedAnchor(typed.join("")) : undefined
   if (what !== "verify" || anchor === null) throw usage()
   const database = await visitDatabase(data)
   try {
-    const { verifyAudit } = await import("@/lib/audit/queries/verify")
+    const { verifyAudit } = await import("@/lib/core/audit/queries/verify")
     const found = await onDatabase(database.url, () => verifyAudit(anchor))
     console.log(report(found).join("\n"))
     return found.first || found.anchor === null ? 1 : 0

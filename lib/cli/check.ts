@@ -1,10 +1,10 @@
 import { z } from "zod"
-import { findingsOfFile } from "@/lib/event-file/rules/findings"
+import { findingsOfFile } from "@/lib/workflows/event-file/rules/findings"
 import { byGravity, isShown, SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { clock } from "@/lib/platform/clock"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
-import { findingWords } from "@/lib/readiness/queries/words"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { eventFileAt } from "./files/event-file"
 import { flagOption, plainCommand } from "./plain-command"
 

@@ -5,7 +5,7 @@ import { onDatabase } from "./database"
  */
 export const claimLink = (databaseUrl: string, base: string): Promise<string | null> =>
   onDatabase(databaseUrl, async () => {
-    const { issueClaim } = await import("@/lib/accounts/store/claim")
+    const { issueClaim } = await import("@/lib/core/accounts/store/claim")
     const made = await issueClaim()
     return made && `${base}/claim?token=${made.token}`
   })

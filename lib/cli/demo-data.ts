@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto"
-import { linkTokensFor } from "@/lib/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"

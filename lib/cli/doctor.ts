@@ -75,9 +75,9 @@ async function keyOfBackups(asked: Options, url: string): Promise<Finding[]> {
   const kept = await onDatabase(url, async () => {
     if (asked.keyKept) {
       const { OPERATOR } = await import("./account")
-      await (await import("@/lib/office/store/backup-key")).confirmKeyKept(OPERATOR, { fingerprint })
+      await (await import("@/lib/core/office/store/backup-key")).confirmKeyKept(OPERATOR, { fingerprint })
     }
-    return (await import("@/lib/office/queries/backup-key")).keyIsKeptElsewhere(fingerprint)
+    return (await import("@/lib/core/office/queries/backup-key")).keyIsKeptElsewhere(fingerprint)
   })
   if (kept) return [fine("已确认备份密钥另行保管", "a copy of the backups' key is kept elsewhere")]
   const place = keyPlace(asked)

@@ -2,9 +2,9 @@
 // writes them (docs/upgrading.md).
 
 import { z } from "zod"
-import { type EventSettings, eventSettings } from "@/lib/events/schema"
+import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
-import { usualWord } from "@/lib/meetings/schema/kinds"
+import { usualWord } from "@/lib/core/meetings/schema/kinds"
 import { wantsFirstOutput } from "@/lib/platform/first-output"
 
 const RENAMED = { refuse: "blocksSaving", block: "blocksPublishing", warn: "warning", ignore: "hidden" } as const

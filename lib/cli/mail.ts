@@ -8,7 +8,7 @@ export async function run(argv: string[]): Promise<number> {
   const database = await visitDatabase(data)
   try {
     const done = await onDatabase(database.url, async () => {
-      const { retryAllMail } = await import("@/lib/notices/store/retry-mail")
+      const { retryAllMail } = await import("@/lib/core/notices/store/retry-mail")
       return retryAllMail({ kind: "system", name: "command line" }, new Date())
     })
     const count = done.ok ? done.value : 0

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { BODIES, judgeQuorum, LEGAL_QUORUM } from "@/lib/attendance/rules/quorum"
+import { BODIES, judgeQuorum, LEGAL_QUORUM } from "@/lib/day/attendance/rules/quorum"
 import { pick } from "@/lib/kernel/pick"
 import { wordsFor } from "@/lib/platform/messages"
 import { InputError } from "./input-error"

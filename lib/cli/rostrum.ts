@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util"
 import { z } from "zod"
-import { EVEN_RULES, TWO_PERSON_RULES } from "@/lib/events/schema"
+import { EVEN_RULES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
 import { photoPlaces } from "@/lib/seating/rules/orders/rows"
 import { nameLines } from "./files/name-lines"
 import { InputError, inputSentence } from "./input-error"

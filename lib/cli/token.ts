@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util"
-import { normaliseLoginName } from "@/lib/accounts/schema"
+import { normaliseLoginName } from "@/lib/core/accounts/schema"
 import { clock } from "@/lib/platform/clock"
-import { type CreateToken, createTokenAsk, MOST_TOKEN_DAYS, MOST_TOKENS, TOKEN_AREAS } from "@/lib/tokens/schema"
+import { type CreateToken, createTokenAsk, MOST_TOKEN_DAYS, MOST_TOKENS, TOKEN_AREAS } from "@/lib/integration/tokens/schema"
 import { OPERATOR } from "./account"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
@@ -67,7 +67,7 @@ export async function run(argv: string[]): Promise<number> {
 
 async function create(loginName: string, ask: CreateToken, json: boolean): Promise<number> {
   const { db } = await import("@/lib/platform/db")
-  const { createToken } = await import("@/lib/tokens/store/tokens")
+  const { createToken } = await import("@/lib/integration/tokens/store/tokens")
   const user = await db().user.findUnique({ where: { loginName }, select: { id: true } })
   const made = user && (await createToken(OPERATOR, user.id, ask, clock.now()))
   if (made?.ok) {

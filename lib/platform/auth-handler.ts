@@ -11,7 +11,7 @@ import { appSecret } from "./secret"
 import { idleSeconds, nowSeconds, SESSION_COOKIE, sessionCookieOptions } from "./session-token"
 import { rememberVisitor, thisVisitor, type Visitor } from "./visitor"
 
-/** What the accounts do when somebody signs in or out (lib/accounts/store). */
+/** What the accounts do when somebody signs in or out (lib/core/accounts/store). */
 export type SignInDesk = {
   /** Checks who it is and opens a session. Null without a reason. */
   readonly open: (form: SignInForm, from: Visitor) => Promise<SignInAnswer>

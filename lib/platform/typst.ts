@@ -15,7 +15,7 @@ function theCompiler(): NodeCompiler {
   if (compiler) return compiler
   fonts = JSON.stringify(officeFamilies())
   compiler = NodeCompiler.create({
-    workspace: path.join(productRoot(), "lib/documents/templates"),
+    workspace: path.join(productRoot(), "lib/session/documents/templates"),
     fontArgs: [{ fontPaths: printFontFiles() }],
   })
   return compiler
@@ -29,7 +29,7 @@ export type PdfOptions = {
   readonly tags: boolean
 }
 
-/** A template of lib/documents/templates, by name, and what it draws. */
+/** A template of lib/session/documents/templates, by name, and what it draws. */
 export type DocumentPart = { readonly template: string; readonly data: unknown }
 
 /**
@@ -71,7 +71,7 @@ function compiled<T>(parts: readonly DocumentPart[], make: (typst: NodeCompiler,
   const typst = theCompiler()
   try {
     return make(typst, {
-      mainFilePath: path.join(productRoot(), "lib/documents/templates/document.typ"),
+      mainFilePath: path.join(productRoot(), "lib/session/documents/templates/document.typ"),
       inputs: { parts: JSON.stringify(parts), fonts },
     })
   } catch (error) {

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { storable } from "@/lib/kernel/storable"
-import type { Table } from "@/lib/sheets/sheet"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { Allowance, MAX_FILE_BYTES, type ReadRefusal, Unreadable, unreadable } from "./xlsx/limits"
 import { storableTable } from "./xlsx/storable-table"
 import { readText } from "./xlsx/text"
@@ -51,7 +51,7 @@ async function tablesOf({ name, bytes }: SpreadsheetFile): Promise<Table[]> {
 
 /**
  * The one reader of every import: a workbook of Excel or WPS of any age, the tables of a .docx or of a web page, separated
- * values, or pasted text. Returns one table per sheet with plain cells (lib/sheets/sheet.ts). The content tells the format;
+ * values, or pasted text. Returns one table per sheet with plain cells (lib/kernel/sheets/sheet.ts). The content tells the format;
  * the name only titles a sheet that has none. A file that cannot be read completely within xlsx/limits.ts is refused.
  */
 export async function readTables(file: SpreadsheetFile): Promise<Outcome<Table[], ReadRefusal>> {

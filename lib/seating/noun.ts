@@ -1,4 +1,4 @@
-import type { Noun } from "@/lib/nouns/schema"
+import type { Noun } from "@/lib/core/contracts/noun"
 import { seatingChecks, stageChecks } from "./checks"
 import { seatingFacts } from "./facts"
 import { seatingTables } from "./tables"

@@ -1,5 +1,5 @@
-import { mayCheckVersion, mayEditArea } from "@/lib/events/policy"
-import type { Membership } from "@/lib/events/schema"
+import { mayCheckVersion, mayEditArea } from "@/lib/core/events/policy"
+import type { Membership } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 
 /** 送审 of a seating plan: everybody who may edit the seating. */

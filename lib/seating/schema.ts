@@ -1,11 +1,11 @@
 import { z } from "zod"
-import { type EventSettings, idInput } from "@/lib/events/schema"
+import { type EventSettings, idInput } from "@/lib/core/events/schema"
 import type { ListValue } from "@/lib/kernel/sentence"
 import type { Severity } from "@/lib/kernel/severity"
-import { CATEGORIES, type Category, type GroupRow, type Participant } from "@/lib/people/schema"
-import type { MadeStep } from "@/lib/undo-steps/schema"
-import type { HallDescription, HallGeometry } from "@/lib/venues/schema"
-import type { SeatName } from "@/lib/venues/schema/seat-name"
+import { CATEGORIES, type Category, type GroupRow, type Participant } from "@/lib/core/people/schema"
+import type { MadeStep } from "@/lib/core/undo-steps/schema"
+import type { HallDescription, HallGeometry } from "@/lib/core/venues/schema"
+import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import type { Constraint, ConstraintVerdict } from "./schema/constraint"
 import type { ConstraintFinding, ConstraintNote } from "./schema/constraint-words"
 import { DEPUTY_LAYOUTS, FILLING_ORDERS } from "./schema/orders"
@@ -138,7 +138,7 @@ export type SeatingFinding = {
   | ConstraintFinding
 )
 
-/** lib/venues/schema/hall-parts.ts: section, row and place with their keys. */
+/** lib/core/venues/schema/hall-parts.ts: section, row and place with their keys. */
 const seatId = z.string().min(1).max(80)
 
 /**
@@ -201,7 +201,7 @@ export type SeatingPerson = {
   name: string
   /** The name, with an addition if other people have the same one. */
   shownName: string
-  /** lib/names/rules/search.ts matchesKey */
+  /** lib/core/names/rules/search.ts matchesKey */
   searchKey: string
   category: Category
   groupId: string | null

@@ -1,4 +1,4 @@
-import { detailChecks } from "@/lib/findings/rules/details"
+import { detailChecks } from "@/lib/core/findings/rules/details"
 import type { DeathFacts } from "./facts"
 
 export const deathChecks = detailChecks<DeathFacts>("veterans", ["dead"], {

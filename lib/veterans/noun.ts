@@ -1,4 +1,4 @@
-import type { Noun } from "@/lib/nouns/schema"
+import type { Noun } from "@/lib/core/contracts/noun"
 import { deathChecks } from "./checks"
 import { deathFacts } from "./facts"
 import { veteranTables } from "./tables"

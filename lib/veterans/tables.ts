@@ -1,4 +1,4 @@
-import { calendarDay } from "@/lib/events/schema"
+import { calendarDay } from "@/lib/core/events/schema"
 import { choice, code, contact, day, id, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 import { STANDINGS } from "./schema/veteran"

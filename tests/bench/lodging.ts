@@ -1,4 +1,4 @@
-import { allocate } from "@/lib/lodging/rules/allocate"
+import { allocate } from "@/lib/logistics/lodging/rules/allocate"
 import { prover } from "../support/lodging/highs"
 import { anyProblem, guest, type Problem, scoreOf, sessionProblem } from "../support/lodging/problems"
 import { type BenchLine, ms } from "./line"

@@ -1,4 +1,4 @@
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import { closeDb, db } from "@/lib/platform/db"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { freePort } from "../support/free-port"

@@ -1,5 +1,5 @@
-import { auditWords } from "@/lib/audit/queries/words"
-import { differences } from "@/lib/audit/rules/differences"
+import { auditWords } from "@/lib/core/audit/queries/words"
+import { differences } from "@/lib/core/audit/rules/differences"
 
 /** Kept in audit entries for the program or as proof, and not for reading: ids, drawings, and rules in their stored form. */
 const NOT_SHOWN = new Set([

@@ -1,5 +1,5 @@
-import { countBallots, sumOf } from "@/lib/votes/rules/count"
-import type { BallotCount, PostCount } from "@/lib/votes/schema/count"
+import { countBallots, sumOf } from "@/lib/day/votes/rules/count"
+import type { BallotCount, PostCount } from "@/lib/day/votes/schema/count"
 import { randomOf } from "./random"
 
 type Random = (below: number) => number

@@ -1,5 +1,5 @@
-import { proposeRoster } from "@/lib/duty/rules/propose"
-import type { DutyFacts, RosterWish, Shift } from "@/lib/duty/schema"
+import { proposeRoster } from "@/lib/day/duty/rules/propose"
+import type { DutyFacts, RosterWish, Shift } from "@/lib/day/duty/schema"
 import { randomOf } from "./random"
 
 export const DUTY_CALENDAR = { zone: "Asia/Shanghai", ownDays: {} }

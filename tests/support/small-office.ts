@@ -1,12 +1,12 @@
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
-import { smallMeetingFor } from "@/lib/small-meetings/queries/meeting"
-import { formOfMeeting } from "@/lib/small-meetings/queries/start"
-import { holdAsk } from "@/lib/small-meetings/schema"
-import { correctMeeting } from "@/lib/small-meetings/store/correct"
-import { holdMeeting } from "@/lib/small-meetings/store/hold"
-import { addRoom } from "@/lib/small-meetings/store/office"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
+import { holdAsk } from "@/lib/workflows/small-meetings/schema"
+import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
+import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { makeUser } from "./users"
 
 /** Monday, 09:00 in the office's zone. */

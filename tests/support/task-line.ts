@@ -1,6 +1,6 @@
 import { toMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
-import type { ReadLine } from "@/lib/tasks/rules/line"
+import type { ReadLine } from "@/lib/session/tasks/rules/line"
 
 const zone = "Asia/Shanghai"
 const minutes = (text: string): number => toMinutes(new Date(`2027-${text}+08:00`))

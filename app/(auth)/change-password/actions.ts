@@ -1,7 +1,7 @@
 "use server"
 
-import { type ChangePassword, changePasswordInput } from "@/lib/accounts/schema"
-import { changeOwnPassword, type OwnPasswordRefusal } from "@/lib/accounts/store/own-password"
+import { type ChangePassword, changePasswordInput } from "@/lib/core/accounts/schema"
+import { changeOwnPassword, type OwnPasswordRefusal } from "@/lib/core/accounts/store/own-password"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { NotSignedIn } from "@/lib/platform/action"
 import { signedInUser } from "@/lib/platform/auth"

@@ -2,7 +2,7 @@ import type { Metadata } from "next"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { claimIsOpen } from "@/lib/accounts/store/claim"
+import { claimIsOpen } from "@/lib/core/accounts/store/claim"
 import { ClaimForm } from "./claim-form"
 
 export async function generateMetadata(): Promise<Metadata> {

@@ -1,7 +1,7 @@
 import type { Metadata } from "next"
 import { redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { secondFactorOffer } from "@/lib/accounts/store/second-factor"
+import { secondFactorOffer } from "@/lib/core/accounts/store/second-factor"
 import { signedInUser } from "@/lib/platform/auth"
 import { DisableForm } from "./disable-form"
 import { EnableForm } from "./enable-form"

@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { previewLine } from "@/lib/cars/queries/choices"
+import { previewLine } from "@/lib/cars/cars/queries/choices"
 import {
   carRuleAsk,
   distanceAsk,
@@ -13,9 +13,9 @@ import {
   placeAsk,
   twoPlacesAsk,
   vehicleAsk,
-} from "@/lib/cars/schema/fleet"
-import { requestFormAsk, requestLineAsk, returnRequestAsk, seenRequestAsk } from "@/lib/cars/schema/request"
-import { draftAsk, endOutageAsk, undoAsk } from "@/lib/cars/schema/trip"
+} from "@/lib/cars/cars/schema/fleet"
+import { requestFormAsk, requestLineAsk, returnRequestAsk, seenRequestAsk } from "@/lib/cars/cars/schema/request"
+import { draftAsk, endOutageAsk, undoAsk } from "@/lib/cars/cars/schema/trip"
 import {
   approveRequest,
   followMeeting,
@@ -23,8 +23,8 @@ import {
   returnRequest,
   submitRequest,
   withdrawRequest,
-} from "@/lib/cars/store/ask"
-import { carryOutDraft, endOutage, undoChange } from "@/lib/cars/store/changes"
+} from "@/lib/cars/cars/store/ask"
+import { carryOutDraft, endOutage, undoChange } from "@/lib/cars/cars/store/changes"
 import {
   enterDistance,
   enterDriver,
@@ -35,7 +35,7 @@ import {
   removePlace,
   removeVehicle,
   saveCarRule,
-} from "@/lib/cars/store/keep-fleet"
+} from "@/lib/cars/cars/store/keep-fleet"
 import { timedAction } from "@/lib/platform/action"
 
 export const readCarLineAction = timedAction("cars.read_line", requestLineAsk, previewLine)

@@ -11,10 +11,10 @@ import {
   pointsAsk,
   returnEntryAsk,
   strikeLineAsk,
-} from "@/lib/deputy-record/schema/asks"
-import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputy-record/store/corrections"
-import { addEntries, changeEntry, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputy-record/store/entries"
-import { savePoints } from "@/lib/deputy-record/store/points"
+} from "@/lib/deputies/deputy-record/schema/asks"
+import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputies/deputy-record/store/corrections"
+import { addEntries, changeEntry, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputies/deputy-record/store/entries"
+import { savePoints } from "@/lib/deputies/deputy-record/store/points"
 import { timedAction } from "@/lib/platform/action"
 
 export const addRecordEntriesAction = timedAction("record.create", addEntriesAsk, addEntries, refresh)

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import { ENTRY_KINDS, type Entry, RECORD_LIMITS } from "@/lib/deputy-record/schema/record"
+import { ENTRY_KINDS, type Entry, RECORD_LIMITS } from "@/lib/deputies/deputy-record/schema/record"
 
 /** The fields of an entry. A new one in the page of an earlier year has no day to begin with. */
 export function EntryFields({ entry, year, today }: { entry?: Entry; year: number; today: string }) {

@@ -1,10 +1,10 @@
 import { useTranslations } from "next-intl"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import type { Records } from "@/lib/deputy-record/queries/records"
-import { FIGURES } from "@/lib/deputy-record/schema/record"
+import type { Records } from "@/lib/deputies/deputy-record/queries/records"
+import { FIGURES } from "@/lib/deputies/deputy-record/schema/record"
 import { addRecordEntriesAction, saveRecordPointsAction } from "./actions"
 import { EntryFields } from "./entry-fields"
 

@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import type { recordPaperAsk } from "@/lib/deputy-record/schema/asks"
+import type { recordPaperAsk } from "@/lib/deputies/deputy-record/schema/asks"
 import { addressWith } from "../directory/_components/frame"
 
 type Ask = Partial<z.output<typeof recordPaperAsk>> & { year: number }

@@ -2,9 +2,9 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { bodyRulesAsk } from "@/lib/absence-rules/schema/asks"
-import { saveBodyRules } from "@/lib/absence-rules/store/decide"
-import { encodedMembersPreview } from "@/lib/directory/queries/import-members"
+import { bodyRulesAsk } from "@/lib/day/absence-rules/schema/asks"
+import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
+import { encodedMembersPreview } from "@/lib/core/directory/queries/import-members"
 import {
   addMembersAsk,
   addPersonAsk,
@@ -23,18 +23,18 @@ import {
   updateBodyAsk,
   updateMemberAsk,
   updatePersonAsk,
-} from "@/lib/directory/schema/asks"
-import { archiveBody, createBody, deleteBody, saveBodySettings, updateBody } from "@/lib/directory/store/bodies"
-import { importMembers } from "@/lib/directory/store/import-members"
-import { addMembers, endMember, removeMember, replaceMember, updateMember } from "@/lib/directory/store/members"
-import { mergePersons, splitPersons } from "@/lib/directory/store/merge"
-import { addPerson, updatePerson } from "@/lib/directory/store/people"
-import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/directory/store/standing-links"
-import { deleteUnit, saveUnit } from "@/lib/directory/store/units"
+} from "@/lib/core/directory/schema/asks"
+import { archiveBody, createBody, deleteBody, saveBodySettings, updateBody } from "@/lib/core/directory/store/bodies"
+import { importMembers } from "@/lib/core/directory/store/import-members"
+import { addMembers, endMember, removeMember, replaceMember, updateMember } from "@/lib/core/directory/store/members"
+import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
+import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
+import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
+import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { eraseUnlisted } from "@/lib/privacy/store/erase"
-import { importChoices } from "@/lib/sheets/import"
+import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const createBodyAction = timedAction("directory.body_create", createBodyAsk, createBody)
 export const updateBodyAction = timedAction("directory.body_update", updateBodyAsk, updateBody, refresh)
@@ -52,8 +52,8 @@ export const deleteMembershipAction = timedAction("directory.member_remove", one
 const upload = addMembersAsk
   .pick({ bodyId: true, fromDay: true })
   .extend({ file: z.instanceof(File), choices: importChoices.nullable() })
-const preview = runAside("lib/directory/queries/import-members", { encodedMembersPreview })
-const confirm = runAside("lib/directory/store/import-members", { importMembers }, { writes: true })
+const preview = runAside("lib/core/directory/queries/import-members", { encodedMembersPreview })
+const confirm = runAside("lib/core/directory/store/import-members", { importMembers }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { feedSubject, revokeFeedAsk } from "@/lib/accounts/schema/feeds"
-import { createFeedLink, revokeFeedLink } from "@/lib/accounts/store/feed-links"
+import { feedSubject, revokeFeedAsk } from "@/lib/core/accounts/schema/feeds"
+import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
 import { formAction } from "@/lib/platform/action"
 
 export const createFeedAction = formAction("feed.create", feedSubject, createFeedLink, () => refresh())

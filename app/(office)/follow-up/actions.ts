@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { encodedLedgerPreview } from "@/lib/follow-up/queries/import"
+import { encodedLedgerPreview } from "@/lib/follow-up/follow-up/queries/import"
 import {
   changeItemAsk,
   correctStepAsk,
@@ -10,22 +10,22 @@ import {
   oneItemAsk,
   oneStepAsk,
   typedItemAsk,
-} from "@/lib/follow-up/schema/asks"
-import { circularAsk, circularRevisionAsk, oneCircularAsk } from "@/lib/follow-up/schema/views"
+} from "@/lib/follow-up/follow-up/schema/asks"
+import { circularAsk, circularRevisionAsk, oneCircularAsk } from "@/lib/follow-up/follow-up/schema/views"
 import {
   deleteCircular,
   draftCircular,
   issueCircular,
   recallCircular,
   saveCircular,
-} from "@/lib/follow-up/store/circulars"
-import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up/store/corrections"
-import { importLedger } from "@/lib/follow-up/store/import"
-import { moveItem, openItem } from "@/lib/follow-up/store/items"
+} from "@/lib/follow-up/follow-up/store/circulars"
+import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
+import { importLedger } from "@/lib/follow-up/follow-up/store/import"
+import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { accept } from "@/lib/kernel/outcome"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/sheets/import"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const openItemAction = timedAction("follow_up.open", typedItemAsk, async (actor, ask, now) => {
   const opened = await openItem(actor, ask, now)
@@ -57,8 +57,8 @@ export const recallCircularAction = timedAction(
 export const deleteCircularAction = timedAction("follow_up.circular_delete", circularRevisionAsk, deleteCircular)
 
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
-const preview = runAside("lib/follow-up/queries/import", { encodedLedgerPreview })
-const confirm = runAside("lib/follow-up/store/import", { importLedger }, { writes: true })
+const preview = runAside("lib/follow-up/follow-up/queries/import", { encodedLedgerPreview })
+const confirm = runAside("lib/follow-up/follow-up/store/import", { importLedger }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

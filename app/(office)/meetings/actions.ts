@@ -1,10 +1,10 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { returnAsk, versionAsk } from "@/lib/itineraries/schema"
+import { returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
-import { previewMeeting } from "@/lib/small-meetings/queries/preview"
+import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import {
   addRoomAsk,
   bookingAsk,
@@ -14,11 +14,11 @@ import {
   holdAsk,
   meetingAsk,
   previewAsk,
-} from "@/lib/small-meetings/schema"
-import { approveMeetingNotice, returnMeetingNotice, sendMeetingNotice } from "@/lib/small-meetings/store/announce"
-import { callOffMeeting, correctMeeting } from "@/lib/small-meetings/store/correct"
-import { holdBookedMeeting, holdMeeting } from "@/lib/small-meetings/store/hold"
-import { addRoom, setMeetingChecker } from "@/lib/small-meetings/store/office"
+} from "@/lib/workflows/small-meetings/schema"
+import { approveMeetingNotice, returnMeetingNotice, sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
+import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 
 export const previewMeetingAction = timedAction("smallMeeting.preview", previewAsk, async (actor, ask, now) =>
   previewMeeting(actor, ask, now, await currentLocale()),

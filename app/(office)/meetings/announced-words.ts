@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { Announced } from "@/lib/small-meetings/store/announce"
+import type { Announced } from "@/lib/workflows/small-meetings/store/announce"
 
 /** What became of a notice after a press, as a sentence. */
 export function useAnnouncedWords(): (announced: Announced) => string {

@@ -3,9 +3,9 @@ import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { fullDayLabel } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/office/queries/settings"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { currentLocale } from "@/lib/platform/i18n"
-import type { Series } from "@/lib/small-meetings/queries/list"
+import type { Series } from "@/lib/workflows/small-meetings/queries/list"
 
 /** Each body's meetings so far, with the button for the next one. */
 export async function SeriesPanel({ series }: { series: readonly Series[] }) {

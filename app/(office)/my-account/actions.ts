@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { endOtherSessions, endOwnSession } from "@/lib/accounts/store/sessions"
+import { endOtherSessions, endOwnSession } from "@/lib/core/accounts/store/sessions"
 import { MAX_ID_LENGTH } from "@/lib/kernel/ids"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction } from "@/lib/platform/action"

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
-import { paperAddress } from "@/components/documents/paper-address"
-import { PrintButton } from "@/components/tasks/print-button"
-import { WorkList } from "@/components/tasks/task-parts"
+import { paperAddress } from "@/components/session/documents/paper-address"
+import { PrintButton } from "@/components/session/tasks/print-button"
+import { WorkList } from "@/components/session/tasks/task-parts"
 import { ActionButton } from "@/components/ui/action-form"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
@@ -9,9 +9,9 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { Provisional } from "@/components/ui/provisional"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { myTasks } from "@/lib/tasks/queries/tasks"
-import { isOverdue } from "@/lib/tasks/rules/key-tasks"
-import type { TaskDto } from "@/lib/tasks/schema"
+import { myTasks } from "@/lib/session/tasks/queries/tasks"
+import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import type { TaskDto } from "@/lib/session/tasks/schema"
 import {
   acceptOwnTasksAction,
   acceptTaskAction,

@@ -13,11 +13,11 @@ import {
   shareAsk,
   shareLinkAsk,
   subscribeAsk,
-} from "@/lib/neighbours/schema/asks"
-import { importBusyFile, matchName, refreshFeed, removeFeed, subscribe } from "@/lib/neighbours/store/feeds"
-import { saveJoint } from "@/lib/neighbours/store/joint"
-import { removeNeighbour, saveNeighbour, setShareLink, shareWith } from "@/lib/neighbours/store/neighbours"
-import { saveRequest, withdrawRequest } from "@/lib/neighbours/store/requests"
+} from "@/lib/integration/neighbours/schema/asks"
+import { importBusyFile, matchName, refreshFeed, removeFeed, subscribe } from "@/lib/integration/neighbours/store/feeds"
+import { saveJoint } from "@/lib/integration/neighbours/store/joint"
+import { removeNeighbour, saveNeighbour, setShareLink, shareWith } from "@/lib/integration/neighbours/store/neighbours"
+import { saveRequest, withdrawRequest } from "@/lib/integration/neighbours/store/requests"
 import { timedAction } from "@/lib/platform/action"
 
 export const saveNeighbourAction = timedAction("neighbour.save", saveNeighbourAsk, saveNeighbour, refresh)

@@ -2,8 +2,8 @@
 
 import { refresh } from "next/cache"
 import { getLocale } from "next-intl/server"
-import { mayBook } from "@/lib/bookings/policy"
-import { previewSeries } from "@/lib/bookings/queries/preview"
+import { mayBook } from "@/lib/schedule/bookings/policy"
+import { previewSeries } from "@/lib/schedule/bookings/queries/preview"
 import {
   appointmentAsk,
   arriveAsk,
@@ -20,22 +20,22 @@ import {
   removeHoldAsk,
   updateBookingAsk,
   updateSeriesAsk,
-} from "@/lib/bookings/schema"
-import { createAppointment, removeAppointment } from "@/lib/bookings/store/appointments"
-import { arriveAtBooking } from "@/lib/bookings/store/arrive"
-import { cancelBooking } from "@/lib/bookings/store/cancel"
-import { createClosure, removeClosure } from "@/lib/bookings/store/closures"
-import { askForRoom, confirmRoom } from "@/lib/bookings/store/confirmations"
-import { createBooking } from "@/lib/bookings/store/create"
-import { decideBooking } from "@/lib/bookings/store/decide"
-import { extendBooking } from "@/lib/bookings/store/extend"
-import { createSeries } from "@/lib/bookings/store/series"
-import { updateBooking } from "@/lib/bookings/store/update"
-import { updateSeries } from "@/lib/bookings/store/update-series"
+} from "@/lib/schedule/bookings/schema"
+import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { arriveAtBooking } from "@/lib/schedule/bookings/store/arrive"
+import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
+import { createClosure, removeClosure } from "@/lib/schedule/bookings/store/closures"
+import { askForRoom, confirmRoom } from "@/lib/schedule/bookings/store/confirmations"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
+import { decideBooking } from "@/lib/schedule/bookings/store/decide"
+import { extendBooking } from "@/lib/schedule/bookings/store/extend"
+import { createSeries } from "@/lib/schedule/bookings/store/series"
+import { updateBooking } from "@/lib/schedule/bookings/store/update"
+import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, refuse } from "@/lib/kernel/outcome"
-import { officeSettings } from "@/lib/office/schema"
-import { updateOfficeSettings } from "@/lib/office/store/settings"
+import { officeSettings } from "@/lib/core/office/schema"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { finderWeek } from "./finder-week"

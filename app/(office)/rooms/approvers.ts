@@ -1,7 +1,7 @@
-import { mayDecide } from "@/lib/bookings/policy"
+import { mayDecide } from "@/lib/schedule/bookings/policy"
 import type { UserActor } from "@/lib/kernel/actor"
-import { keeperNames } from "@/lib/venues/queries/access"
-import type { VenueDto } from "@/lib/venues/schema"
+import { keeperNames } from "@/lib/core/venues/queries/access"
+import type { VenueDto } from "@/lib/core/venues/schema"
 
 /** Rooms in which this actor's bookings need approval: room id → the keeper's name, "" = an organiser approves. */
 export async function approvedBy(actor: UserActor, venues: readonly VenueDto[]): Promise<Record<string, string>> {

@@ -3,7 +3,7 @@ import { Button, buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
-import type { RoomDto, VenueDto } from "@/lib/venues/schema"
+import type { RoomDto, VenueDto } from "@/lib/core/venues/schema"
 import { type BoardQuery, boardHref, step, VIEWS } from "./board-range"
 
 /** Which day, which view, which rooms: links and a plain form, so that it works before scripts have come. */

@@ -1,9 +1,9 @@
-import { roomsWeek } from "@/lib/bookings/queries/week"
-import { shiftDay } from "@/lib/documents/rules/weekly/week-days"
+import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
+import { shiftDay } from "@/lib/session/documents/rules/weekly/week-days"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
-import { officeSettingsOf } from "@/lib/office/queries/settings"
-import { travelMinutes } from "@/lib/venues/queries/rooms"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { travelMinutes } from "@/lib/core/venues/queries/rooms"
 import { boardDays } from "./board-range"
 
 /** What finding a room on this day needs: everything in all rooms, in the week of the day and the week after. */

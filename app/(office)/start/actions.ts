@@ -1,13 +1,13 @@
 "use server"
 
-import { eventDetails } from "@/lib/events/schema"
+import { eventDetails } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { recogniseFile } from "@/lib/start/queries/files"
-import { fileAsk } from "@/lib/start/schema"
-import { createSession } from "@/lib/start/store/session"
+import { recogniseFile } from "@/lib/workflows/start/queries/files"
+import { fileAsk } from "@/lib/workflows/start/schema"
+import { createSession } from "@/lib/workflows/start/store/session"
 
-const recognise = runAside("lib/start/queries/files", { recogniseFile })
+const recognise = runAside("lib/workflows/start/queries/files", { recogniseFile })
 
 /** Reads no stored data: looks at the file sent with the request. */
 export const recogniseFileAction = timedAction("start.recognise", fileAsk, async (actor, { file }, now) =>

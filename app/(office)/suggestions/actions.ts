@@ -7,8 +7,8 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { withReplyGists } from "@/lib/replies/queries/gists"
-import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
+import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
+import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import {
   deskItemAsk,
   deskSettingsAsk,
@@ -25,7 +25,7 @@ import {
   proposalAsk,
   reasonAsk,
   subjectAsk,
-} from "@/lib/suggestions/schema/asks"
+} from "@/lib/deputies/suggestions/schema/asks"
 import {
   acceptItems,
   checkAgain,
@@ -39,10 +39,10 @@ import {
   sendBackItems,
   unmergeItems,
   withdrawItems,
-} from "@/lib/suggestions/store/check"
-import { handOver, planEachUnit, planUnits, takeBackHandOver } from "@/lib/suggestions/store/hand-over"
-import { deleteIntake, saveDeskSettings, saveIntake } from "@/lib/suggestions/store/intakes"
-import { deleteItems, readItemFile, saveAtDesk } from "@/lib/suggestions/store/staff-entry"
+} from "@/lib/deputies/suggestions/store/check"
+import { handOver, planEachUnit, planUnits, takeBackHandOver } from "@/lib/deputies/suggestions/store/hand-over"
+import { deleteIntake, saveDeskSettings, saveIntake } from "@/lib/deputies/suggestions/store/intakes"
+import { deleteItems, readItemFile, saveAtDesk } from "@/lib/deputies/suggestions/store/staff-entry"
 
 export const saveIntakeAction = timedAction("suggestions.intake", intakeAsk, saveIntake, refresh)
 export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeAsk, deleteIntake, refresh)
@@ -53,7 +53,7 @@ export const saveSuggestionSettingsAction = timedAction(
   refresh,
 )
 
-const readFile = runAside("lib/suggestions/store/staff-entry", { readItemFile })
+const readFile = runAside("lib/deputies/suggestions/store/staff-entry", { readItemFile })
 
 export const readSuggestionFileAction = formAction(
   "suggestions.read_file",

@@ -6,7 +6,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { isWeekend } from "@/lib/kernel/when/days"
 import { dayLabel, shortDay, timeOf } from "@/lib/kernel/zoned"
-import type { Today } from "@/lib/today/queries/today"
+import type { Today } from "@/lib/workflows/today/queries/today"
 import { placeOf } from "./day-panels"
 
 export function EventsPanel({ events, locale }: { events: Today["events"]; locale: Locale }) {

@@ -1,11 +1,11 @@
 import { useTranslations } from "next-intl"
-import { PhaseBadge } from "@/components/meeting-state/phase-badge"
+import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
-import type { Today } from "@/lib/today/queries/today"
-import { type CalendarLine, inLanes } from "@/lib/today/rules"
+import type { Today } from "@/lib/workflows/today/queries/today"
+import { type CalendarLine, inLanes } from "@/lib/workflows/today/rules"
 
 /** Where a line of the calendar leads. Door staff go to the check-in. */
 export function placeOf({ id, eventId, parallel, href }: CalendarLine, day: string, keepsDoors: boolean): string {

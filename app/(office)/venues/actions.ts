@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { revokeFeedAsk } from "@/lib/accounts/schema/feeds"
-import { createFeedLink, revokeFeedLink } from "@/lib/accounts/store/feed-links"
+import { revokeFeedAsk } from "@/lib/core/accounts/schema/feeds"
+import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import {
@@ -15,14 +15,14 @@ import {
   travelInput,
   venueAsk,
   venueInput,
-} from "@/lib/venues/schema"
-import { deleteHall, saveHall } from "@/lib/venues/store/hall"
-import { importRoomsFile, previewRoomsFile } from "@/lib/venues/store/import"
-import { saveRoom } from "@/lib/venues/store/room"
-import { copyRoom, deleteRoom } from "@/lib/venues/store/room-life"
-import { readSketchFile } from "@/lib/venues/store/sketch"
-import { setTravel } from "@/lib/venues/store/travel"
-import { deleteVenue, saveVenue } from "@/lib/venues/store/venue"
+} from "@/lib/core/venues/schema"
+import { deleteHall, saveHall } from "@/lib/core/venues/store/hall"
+import { importRoomsFile, previewRoomsFile } from "@/lib/core/venues/store/import"
+import { saveRoom } from "@/lib/core/venues/store/room"
+import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
+import { readSketchFile } from "@/lib/core/venues/store/sketch"
+import { setTravel } from "@/lib/core/venues/store/travel"
+import { deleteVenue, saveVenue } from "@/lib/core/venues/store/venue"
 
 export const saveVenueAction = formAction("venue.save", venueInput, saveVenue, () => refresh())
 export const deleteVenueAction = formAction("venue.delete", venueAsk, deleteVenue, () => refresh())
@@ -39,9 +39,9 @@ export const saveHallAction = formAction(
   () => refresh(),
 )
 
-const sketch = runAside("lib/venues/store/sketch", { readSketchFile })
-const previewRooms = runAside("lib/venues/store/import", { previewRoomsFile })
-const importRooms = runAside("lib/venues/store/import", { importRoomsFile }, { writes: true })
+const sketch = runAside("lib/core/venues/store/sketch", { readSketchFile })
+const previewRooms = runAside("lib/core/venues/store/import", { previewRoomsFile })
+const importRooms = runAside("lib/core/venues/store/import", { importRoomsFile }, { writes: true })
 const bytesOf = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer())
 
 export const readSketchAction = formAction("hall.sketch", sketchInput, async (actor, { file }) =>

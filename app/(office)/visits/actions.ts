@@ -23,20 +23,20 @@ import {
   visitPersonAsk,
   visitRideAsk,
   visitRoomAsk,
-} from "@/lib/visits/schema/asks"
+} from "@/lib/logistics/visits/schema/asks"
 import {
   askApproval,
   decideVisit,
   enterPaperApproval,
   settleVisit,
   withdrawApproval,
-} from "@/lib/visits/store/approval"
-import { removeLetter, saveLetter } from "@/lib/visits/store/letter"
-import { cancelVisitRide, removeVisitRoom, saveVisitRide, saveVisitRoom } from "@/lib/visits/store/logistics"
-import { addVisitPeople, editGuest, removeVisitPerson } from "@/lib/visits/store/people"
-import { removeStop, saveStop } from "@/lib/visits/store/programme"
-import { removeStandard, saveStandard } from "@/lib/visits/store/standards"
-import { cancelVisit, createVisit, deleteVisit, shareVisit, updateVisit } from "@/lib/visits/store/visit"
+} from "@/lib/logistics/visits/store/approval"
+import { removeLetter, saveLetter } from "@/lib/logistics/visits/store/letter"
+import { cancelVisitRide, removeVisitRoom, saveVisitRide, saveVisitRoom } from "@/lib/logistics/visits/store/logistics"
+import { addVisitPeople, editGuest, removeVisitPerson } from "@/lib/logistics/visits/store/people"
+import { removeStop, saveStop } from "@/lib/logistics/visits/store/programme"
+import { removeStandard, saveStandard } from "@/lib/logistics/visits/store/standards"
+import { cancelVisit, createVisit, deleteVisit, shareVisit, updateVisit } from "@/lib/logistics/visits/store/visit"
 
 export const createVisitAction = timedAction("visit.create", createVisitAsk, createVisit)
 export const updateVisitAction = timedAction("visit.update", updateVisitAsk, updateVisit, refresh)

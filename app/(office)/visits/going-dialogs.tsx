@@ -3,7 +3,7 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
-import type { VisitKind } from "@/lib/visits/schema"
+import type { VisitKind } from "@/lib/logistics/visits/schema"
 import { createVisitAction, deleteVisitAction } from "./actions"
 import { VisitFields } from "./visit-fields"
 

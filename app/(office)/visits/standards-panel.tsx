@@ -5,8 +5,8 @@ import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { SHIPPED_STANDARD } from "@/lib/visits/rules/meals"
-import type { ReceptionStandard } from "@/lib/visits/schema"
+import { SHIPPED_STANDARD } from "@/lib/logistics/visits/rules/meals"
+import type { ReceptionStandard } from "@/lib/logistics/visits/schema"
 import { removeReceptionStandardAction, saveReceptionStandardAction } from "./actions"
 
 function StandardDialogs({ standard, today }: { standard?: ReceptionStandard; today: string }) {

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import { Badge, type Tone } from "@/components/ui/badge"
-import type { VisitState } from "@/lib/visits/schema"
+import type { VisitState } from "@/lib/logistics/visits/schema"
 
 const TONES: Record<VisitState, Tone> = {
   preparing: "neutral",

@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import type { VisitKind } from "@/lib/visits/schema"
-import type { VisitFields as Values } from "@/lib/visits/schema/asks"
+import type { VisitKind } from "@/lib/logistics/visits/schema"
+import type { VisitFields as Values } from "@/lib/logistics/visits/schema/asks"
 
 /** Who comes, why and when. */
 export function VisitFields({ kind, given }: { kind: VisitKind; given?: Values }) {

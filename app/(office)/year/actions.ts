@@ -4,10 +4,10 @@ import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { adoptAsk, followLineAsk, lineAsk, oneLineAsk, planAsk, rhythmAsk, tickAsk } from "@/lib/year/schema"
-import { followLine, makeLine } from "@/lib/year/store/become"
-import { deleteLine, saveLine, tickLine } from "@/lib/year/store/lines"
-import { adoptProposal, savePlan, saveRhythm } from "@/lib/year/store/plan"
+import { adoptAsk, followLineAsk, lineAsk, oneLineAsk, planAsk, rhythmAsk, tickAsk } from "@/lib/workflows/year/schema"
+import { followLine, makeLine } from "@/lib/workflows/year/store/become"
+import { deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
+import { adoptProposal, savePlan, saveRhythm } from "@/lib/workflows/year/store/plan"
 
 export const saveYearLineAction = timedAction("year.save_line", lineAsk, saveLine, refresh)
 export const deleteYearLineAction = timedAction("year.delete_line", oneLineAsk, deleteLine, refresh)

@@ -1,4 +1,4 @@
-import { mayEditOffice } from "@/lib/office/policy"
+import { mayEditOffice } from "@/lib/core/office/policy"
 import { currentActor } from "@/lib/platform/auth"
 import { health } from "@/lib/platform/health"
 import { watcherAsks } from "@/lib/platform/metrics"

@@ -1,5 +1,5 @@
 import { NextResponse } from "next/server"
-import { chooseUserLanguage } from "@/lib/accounts/store/language"
+import { chooseUserLanguage } from "@/lib/core/accounts/store/language"
 import { isLocale } from "@/lib/kernel/locale"
 import { signedInUser } from "@/lib/platform/auth"
 import { secureCookies } from "@/lib/platform/base-url"

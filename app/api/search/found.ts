@@ -7,16 +7,16 @@ import {
   officePagesOf,
 } from "@/components/shell/pages"
 import type { FoundLink } from "@/components/shell/use-found"
-import { mayRunEvent } from "@/lib/events/policy"
-import { eventFor } from "@/lib/events/queries/access"
+import { mayRunEvent } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
-import { knownSearchKey } from "@/lib/people/queries/search-keys"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { wordsFor } from "@/lib/platform/messages"
-import { searchFor } from "@/lib/search/queries/search"
-import { best } from "@/lib/search/rules/best"
-import { happenedIn } from "@/lib/search/rules/happened"
-import type { SearchAsk } from "@/lib/search/schema"
+import { searchFor } from "@/lib/workflows/search/queries/search"
+import { best } from "@/lib/workflows/search/rules/best"
+import { happenedIn } from "@/lib/workflows/search/rules/happened"
+import type { SearchAsk } from "@/lib/workflows/search/schema"
 
 const PAGES = 6
 

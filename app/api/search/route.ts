@@ -2,7 +2,7 @@ import type { FoundLink } from "@/components/shell/use-found"
 import { currentActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
-import { searchAsk } from "@/lib/search/schema"
+import { searchAsk } from "@/lib/workflows/search/schema"
 import { foundLinks } from "./found"
 
 /** The search from the navigation: everything this actor may open, formatted and linked. */

@@ -1,5 +1,5 @@
 import { NextResponse } from "next/server"
-import { signOut } from "@/lib/accounts/store/sessions"
+import { signOut } from "@/lib/core/accounts/store/sessions"
 import { nextRequestOf } from "@/lib/platform/next-request"
 import { route } from "@/lib/platform/route"
 import { readSessionToken, SESSION_COOKIE } from "@/lib/platform/session-token"

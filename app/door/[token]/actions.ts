@@ -1,8 +1,8 @@
 "use server"
 
 import { redirect } from "next/navigation"
-import { feedByToken } from "@/lib/accounts/store/feed-links"
-import { arriveAtDoor, extendAtDoor } from "@/lib/bookings/store/door"
+import { feedByToken } from "@/lib/core/accounts/store/feed-links"
+import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
 import { clock } from "@/lib/platform/clock"
 import { openAction } from "@/lib/platform/open-action"
 import { doorAsk } from "./asks"

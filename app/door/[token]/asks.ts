@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
+import { idInput } from "@/lib/core/events/schema"
 
 /** The actions of the door page for the displayed booking: confirm the arrival, or extend by 30 minutes. */
 export const doorAsk = z.object({

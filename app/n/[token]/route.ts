@@ -1,6 +1,6 @@
 import { crashPage } from "@/app/p/[link]/document"
-import { answerAsk } from "@/lib/neighbours/schema/asks"
-import { answerRequest } from "@/lib/neighbours/store/requests"
+import { answerAsk } from "@/lib/integration/neighbours/schema/asks"
+import { answerRequest } from "@/lib/integration/neighbours/store/requests"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"
 import { route } from "@/lib/platform/route"

@@ -1,4 +1,4 @@
-import type { OwnWords } from "@/components/itinerary/own-words"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
 
 const cell =
   "flex min-h-12 flex-1 items-center justify-center border-line-2 border-r px-2 text-center text-ink no-underline last:border-r-0 hover:bg-paper-2"

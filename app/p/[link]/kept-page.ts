@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { Recent } from "@/lib/kernel/recent"
-import { ownPageState } from "@/lib/personal-page/queries"
+import { ownPageState } from "@/lib/workflows/personal-page/queries"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { gonePage, pageHeaders } from "./document"

@@ -1,12 +1,12 @@
-import type { WordedLine } from "@/components/itinerary/person-lines"
-import type { OwnDays } from "@/lib/itineraries/rules/own-days"
+import type { WordedLine } from "@/components/session/itinerary/person-lines"
+import type { OwnDays } from "@/lib/session/itineraries/rules/own-days"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { MeetingStates } from "@/lib/meeting-state/schema"
-import { linesOfPerson } from "@/lib/personal-page/queries"
-import { arrangeLines, type NounLine } from "@/lib/personal-page/rules"
+import type { MeetingStates } from "@/lib/core/meeting-state/schema"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
+import { arrangeLines, type NounLine } from "@/lib/workflows/personal-page/rules"
 import { nounSentence } from "@/lib/platform/noun-words"
 
 /** What the nouns have to say to a person, in words: above the card of their next meeting, and below it. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import type { OwnWords } from "@/components/itinerary/own-words"
-import { AnswerMessage } from "@/components/itinerary/said"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
+import { AnswerMessage } from "@/components/session/itinerary/said"
 import { htmlPage } from "./document"
 export type LinkContext = { params: Promise<{ link: string }> }
 

@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation"
 import { cache } from "react"
-import { delegateByToken, type LinkedDelegate } from "@/lib/accounts/store/delegates"
-import { ownPart } from "@/lib/itineraries/queries/own"
+import { delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
 
 /** The delegate's part of the published plan, read once per request. */
 export const ownPlan = cache(ownPart)

@@ -1,4 +1,4 @@
-import type { OwnWords } from "@/components/itinerary/own-words"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 

@@ -1,5 +1,5 @@
-import type { OpenedLink } from "@/lib/directory/queries/standing-links"
-import { holderOfLink, ownCount } from "@/lib/follow-up/queries/own"
+import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { holderOfLink, ownCount } from "@/lib/follow-up/follow-up/queries/own"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 

@@ -1,5 +1,5 @@
-import { search } from "@/lib/arrangement/rules/search"
-import type { Arranged, Problem } from "@/lib/arrangement/schema"
+import { search } from "@/lib/schedule/arrangement/rules/search"
+import type { Arranged, Problem } from "@/lib/schedule/arrangement/schema"
 
 /** `seconds`: for preparing and searching together. */
 export type LoopAsk = { problem: Problem; seed: number; seconds: number }

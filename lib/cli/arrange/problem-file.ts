@@ -1,6 +1,6 @@
 import type { MessageKey } from "next-intl"
 import { z } from "zod"
-import type { Problem } from "@/lib/arrangement/schema"
+import type { Problem } from "@/lib/schedule/arrangement/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { readJson } from "../files/json"
 import { InputError } from "../input-error"

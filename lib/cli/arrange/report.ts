@@ -1,5 +1,5 @@
 import type { Say } from "next-intl"
-import type { ArrangeConflict, Arranged, Problem } from "@/lib/arrangement/schema"
+import type { ArrangeConflict, Arranged, Problem } from "@/lib/schedule/arrangement/schema"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { ProblemFile } from "./problem-file"
 

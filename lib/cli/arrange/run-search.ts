@@ -1,6 +1,6 @@
 import path from "node:path"
 import { Worker } from "node:worker_threads"
-import type { ArrangeConflict } from "@/lib/arrangement/schema"
+import type { ArrangeConflict } from "@/lib/schedule/arrangement/schema"
 import { productRoot } from "@/lib/platform/root"
 import type { LoopAsk, LoopNews } from "./loop"
 

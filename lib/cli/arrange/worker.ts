@@ -1,5 +1,5 @@
 import { parentPort, workerData } from "node:worker_threads"
-import { conflictOf, inTrouble } from "@/lib/arrangement/rules/impossible/stuck"
+import { conflictOf, inTrouble } from "@/lib/schedule/arrangement/rules/impossible/stuck"
 import { type LoopAsk, searchLoop } from "./loop"
 import type { WorkerNews } from "./run-search"
 

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util"
 import type { Locale } from "@/lib/kernel/locale"
 import { DEFAULT_LOCALE, isLocale } from "@/lib/kernel/locale"
 import { instantOf } from "@/lib/kernel/zoned"
-import type { KindNames } from "@/lib/meetings/schema/kinds"
+import type { KindNames } from "@/lib/core/meetings/schema/kinds"
 import { kindNamesOf } from "../files/kind-names"
 import { InputError } from "../input-error"
 

@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { RoomDto } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 
 /** A room known only by name: always open, of any size. */
 export const roomNamed = (name: string): RoomDto => ({

@@ -1,4 +1,4 @@
-import type { ConflictPlan } from "@/lib/conflicts/schema"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import type {
   Fault,
@@ -6,14 +6,14 @@ import type {
   ProgrammeNote,
   ProgrammePerson,
   Window,
-} from "@/lib/meetings/rules/exchange/programme"
-import { readProgramme } from "@/lib/meetings/rules/exchange/read-programme"
-import { findRoom, roomKey } from "@/lib/meetings/rules/import/find-room"
-import { plainWord } from "@/lib/meetings/rules/scope-words"
-import type { MeetingPlan, ScopeItem } from "@/lib/meetings/schema"
-import { type KindNames, kindFromWords } from "@/lib/meetings/schema/kinds"
-import type { Participant } from "@/lib/people/schema"
-import type { RoomDto } from "@/lib/venues/schema"
+} from "@/lib/core/meetings/rules/exchange/programme"
+import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
+import { findRoom, roomKey } from "@/lib/core/meetings/rules/import/find-room"
+import { plainWord } from "@/lib/core/meetings/rules/scope-words"
+import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
+import { type KindNames, kindFromWords } from "@/lib/core/meetings/schema/kinds"
+import type { Participant } from "@/lib/core/people/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { InputError } from "../input-error"
 import { personNamed, roomNamed } from "./own-names"
 import type { Rooms } from "./rooms-file"

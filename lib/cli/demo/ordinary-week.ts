@@ -4,14 +4,14 @@ import {
   closureAsk,
   createBookingAsk,
   createSeriesAsk,
-} from "@/lib/bookings/schema"
-import { createAppointment } from "@/lib/bookings/store/appointments"
-import { createClosure } from "@/lib/bookings/store/closures"
-import { createBooking } from "@/lib/bookings/store/create"
-import { createSeries } from "@/lib/bookings/store/series"
+} from "@/lib/schedule/bookings/schema"
+import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { createClosure } from "@/lib/schedule/bookings/store/closures"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
+import { createSeries } from "@/lib/schedule/bookings/store/series"
 import type { Role, UserActor } from "@/lib/kernel/actor"
-import { officeSettings } from "@/lib/office/schema"
-import { updateOfficeSettings } from "@/lib/office/store/settings"
+import { officeSettings } from "@/lib/core/office/schema"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import { db } from "@/lib/platform/db"
 import { must } from "./must"
 

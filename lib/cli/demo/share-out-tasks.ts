@@ -1,7 +1,7 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { messagesOf } from "@/lib/platform/messages"
-import { applyKeyTasks, assignOwner } from "@/lib/tasks/store/plan"
+import { applyKeyTasks, assignOwner } from "@/lib/session/tasks/store/plan"
 import { must } from "./must"
 
 /** The owner of each kind of task: the head of this work group. */

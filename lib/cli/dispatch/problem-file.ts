@@ -1,6 +1,6 @@
 import { z } from "zod"
-import type { Roads } from "@/lib/dispatch/rules/model/roads"
-import type { DispatchProblem } from "@/lib/dispatch/schema"
+import type { Roads } from "@/lib/cars/dispatch/rules/model/roads"
+import type { DispatchProblem } from "@/lib/cars/dispatch/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { openJson } from "../files/json"
 import { InputError } from "../input-error"

@@ -1,6 +1,6 @@
 import type { Translator } from "next-intl"
-import { type DispatchNames, whySentence } from "@/lib/dispatch/rules/words"
-import type { DispatchPlan, UnservedReason } from "@/lib/dispatch/schema"
+import { type DispatchNames, whySentence } from "@/lib/cars/dispatch/rules/words"
+import type { DispatchPlan, UnservedReason } from "@/lib/cars/dispatch/schema"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData, type SentenceValue } from "@/lib/kernel/sentence"

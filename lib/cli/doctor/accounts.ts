@@ -7,7 +7,7 @@ type Account = { readonly passwordHash: string; readonly secondFactor: string | 
 
 /** The accounts without a second factor, and those whose second factor was stored under this secret. */
 async function withUsableFactor(accounts: readonly Account[], secret: string): Promise<Account[]> {
-  const { isReadableFactor } = await import("@/lib/accounts/store/second-factor")
+  const { isReadableFactor } = await import("@/lib/core/accounts/store/second-factor")
   const given = process.env.NEXTAUTH_SECRET
   process.env.NEXTAUTH_SECRET = secret
   try {

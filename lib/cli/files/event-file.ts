@@ -1,6 +1,6 @@
 import { statSync } from "node:fs"
-import { readEventFile, TOO_BIG } from "@/lib/event-file/queries/unpack"
-import { type EventFile, LARGEST_FILE_MB } from "@/lib/event-file/schema/file"
+import { readEventFile, TOO_BIG } from "@/lib/workflows/event-file/queries/unpack"
+import { type EventFile, LARGEST_FILE_MB } from "@/lib/workflows/event-file/schema/file"
 import { orBadInput } from "../plain-command"
 import { bytesOf } from "./bytes"
 

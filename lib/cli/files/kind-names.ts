@@ -1,5 +1,5 @@
-import { kindNamesWith } from "@/lib/meetings/queries/kind-names"
-import { isMeetingKind, type KindNames, kindFromWords } from "@/lib/meetings/schema/kinds"
+import { kindNamesWith } from "@/lib/core/meetings/queries/kind-names"
+import { isMeetingKind, type KindNames, kindFromWords } from "@/lib/core/meetings/schema/kinds"
 import { InputError } from "../input-error"
 
 /**

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { nameKey } from "@/lib/names/rules/normalise"
-import type { Participant } from "@/lib/people/schema"
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import { nameKey } from "@/lib/core/names/rules/normalise"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { InputError } from "../input-error"
 
 /** What tells people of one name apart, besides the name itself. */

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util"
 import { z } from "zod"
-import { EVEN_RULES, TWO_PERSON_RULES } from "@/lib/events/schema"
+import { EVEN_RULES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { rostrumOrder, stageView } from "@/lib/seating/rules/rostrum"
 import { InputError } from "../input-error"

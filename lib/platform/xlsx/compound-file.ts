@@ -1,5 +1,5 @@
 import { CFB } from "@e965/xlsx"
-import type { Table } from "@/lib/sheets/sheet"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { unreadable } from "./limits"
 import { readOldWorkbook } from "./old-workbook"
 

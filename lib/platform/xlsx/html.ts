@@ -1,4 +1,4 @@
-import type { Table } from "@/lib/sheets/sheet"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { type Block, blocksOf, type HtmlRow } from "./html-blocks"
 import { Allowance, MAX_COLUMNS, MAX_SHEETS, unreadable } from "./limits"
 import { SheetCells } from "./sheet-cells"

@@ -2,7 +2,7 @@ import { type CellObject, read, set_cptable, type WorkBook, type WorkSheet } fro
 import * as codePages from "@e965/xlsx/dist/cpexcel.full.mjs"
 import { cellText } from "@/lib/kernel/when/plain"
 import { serialText } from "@/lib/kernel/when/serial"
-import type { Cell, Table } from "@/lib/sheets/sheet"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { isDateFormat } from "./dates"
 import { Allowance, MAX_SHEETS, unreadable } from "./limits"
 import { SheetCells } from "./sheet-cells"

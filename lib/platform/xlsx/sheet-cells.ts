@@ -1,5 +1,5 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { type Area, type Cell, columnName, isBlank, type Table } from "@/lib/sheets/sheet"
+import { type Area, type Cell, columnName, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
 import { type Allowance, checkPlace, checkText } from "./limits"
 
 /** What is said of a cell although it is read. `computed`: it is the stored result of a formula. */

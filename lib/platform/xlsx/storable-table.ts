@@ -1,6 +1,6 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import { storable } from "@/lib/kernel/storable"
-import { type Cell, cellName, isFormula, type Table } from "@/lib/sheets/sheet"
+import { type Cell, cellName, isFormula, type Table } from "@/lib/kernel/sheets/sheet"
 
 const storableCell = (cell: Cell): Cell => {
   if (typeof cell === "string") return storable(cell)

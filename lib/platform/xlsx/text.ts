@@ -1,6 +1,6 @@
 import { decoded } from "@/lib/kernel/decoded"
 import type { FileNote } from "@/lib/kernel/file-note"
-import type { Table } from "@/lib/sheets/sheet"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readCsv } from "./csv"
 import { unreadable } from "./limits"
 

@@ -1,5 +1,5 @@
 import mammoth from "mammoth"
-import type { Table } from "@/lib/sheets/sheet"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readCsv } from "./csv"
 import { tablesAmong } from "./html"
 import { type Block, blocksOf } from "./html-blocks"

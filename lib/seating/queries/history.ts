@@ -1,4 +1,4 @@
-import type { EventHead } from "@/lib/events/schema"
+import type { EventHead } from "@/lib/core/events/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import type { PastSeat } from "../schema/history"
 

@@ -1,6 +1,6 @@
-import { searchKeyOf } from "@/lib/names/rules/search-key"
-import { displayNames } from "@/lib/people/rules/display-names"
-import type { GroupRow, Participant } from "@/lib/people/schema"
+import { searchKeyOf } from "@/lib/core/names/rules/search-key"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { GroupRow, Participant } from "@/lib/core/people/schema"
 import type { SeatingGroup, SeatingPerson } from "../schema"
 
 /** Cached search keys. Creating one takes a tenth of a millisecond, and the page is read again after every step. */

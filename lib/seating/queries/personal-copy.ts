@@ -1,4 +1,4 @@
-import type { PersonalCopy } from "@/lib/nouns/schema/personal-copy"
+import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
 import { db } from "@/lib/platform/db"
 
 export const personalCopy: PersonalCopy = {

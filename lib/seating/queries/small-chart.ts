@@ -1,9 +1,9 @@
-import { mayTakeFiles } from "@/lib/events/policy"
-import type { EventAccess } from "@/lib/events/queries/access"
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import type { EventAccess } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
-import { listedAs } from "@/lib/meetings/rules/roster-index"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { db } from "@/lib/platform/db"
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import { seatingSituations } from "./situation"
 
 /** With more people, names in a picture beside a page cannot be read. */

@@ -1,4 +1,4 @@
-import { eventFor } from "@/lib/events/queries/access"
+import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { SeatTaken } from "../schema"

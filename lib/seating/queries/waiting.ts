@@ -1,5 +1,5 @@
-import { eventIn } from "@/lib/events/queries/current"
-import type { Waiting, WaitingItem } from "@/lib/nouns/schema/waiting"
+import { eventIn } from "@/lib/core/events/queries/current"
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayDecideRelease } from "../policy"

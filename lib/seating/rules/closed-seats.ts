@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 
 /** The hall for one meeting, with its closed seats out of use. */
 export function withClosed(geometry: HallGeometry, closed: readonly string[]): HallGeometry {

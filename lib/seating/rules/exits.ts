@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { GridSeat } from "./grid"
 
 export type Exits = HallGeometry["doors"]

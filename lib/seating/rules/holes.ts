@@ -1,6 +1,6 @@
-import { listedAs } from "@/lib/meetings/rules/roster-index"
-import type { Participant } from "@/lib/people/schema"
-import type { HallGeometry } from "@/lib/venues/schema"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { PlanToCheck } from "../schema/plan-to-check"
 
 /**

@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { Seat } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatHallInput } from "../schema"
 import { blockOf } from "./constraints/breaches"
 import { type HallIndex, hallIndex } from "./constraints/hall-index"

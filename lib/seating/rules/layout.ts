@@ -1,5 +1,5 @@
-import { CATEGORIES, type Participant } from "@/lib/people/schema"
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import { CATEGORIES, type Participant } from "@/lib/core/people/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatHold, SeatingCustoms, SeatingNote, SeatingSettings, SeatReserve } from "../schema"
 import { hallIndex } from "./constraints/hall-index"
 import { seatDelegation } from "./delegation"

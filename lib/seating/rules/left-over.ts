@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatingNote } from "../schema"
 import type { HallLayout } from "./layout"
 

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { seatName, seatValues } from "@/lib/venues/rules/seat-name"
-import type { Seat } from "@/lib/venues/schema"
+import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatingSeat, SeatMove } from "../schema"
 import type { MoveRefusal } from "../schema/refusals"
 

@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatHold, SeatingSeat } from "../schema"
 
 /** The name of a seat. Positions differ between halls, but people know their seat as "7 排 5 座". */

@@ -1,5 +1,5 @@
-import { walkingPlaces } from "@/lib/venues/rules/walking-order"
-import type { HallGeometry } from "@/lib/venues/schema"
+import { walkingPlaces } from "@/lib/core/venues/rules/walking-order"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingPerson, SeatingSeat } from "../schema"
 
 /** "" = everybody, "tray" = people without a seat, otherwise the id of a delegation or a category. */

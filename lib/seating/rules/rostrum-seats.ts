@@ -1,4 +1,4 @@
-import type { Seat } from "@/lib/venues/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import { evenRow, type ParityRule, rostrumOrder } from "./rostrum"
 
 /**

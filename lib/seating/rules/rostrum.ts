@@ -1,4 +1,4 @@
-import type { EventSettings } from "@/lib/events/schema"
+import type { EventSettings } from "@/lib/core/events/schema"
 import type { OrderKey } from "../schema/orders"
 
 export type ParityRule = Pick<EventSettings, "evenRule" | "twoPersonRule">
@@ -7,7 +7,7 @@ export type ParityRule = Pick<EventSettings, "evenRule" | "twoPersonRule">
  * How each rule arranges an even row. `mirrored`: no. 2 sits at the right hand of no. 1, and all others change sides as
  * well. `firstOnAxis`: no. 1 sits on the middle line, so that one side has one more seat; otherwise the line runs
  * between 1 and 2. `shownAs`: the named order that explains it. To add a rule, add its name to EVEN_RULES
- * (lib/events/schema.ts) and to the frozen settings beside it, a line here, its order in ORDER_KEYS, and their words.
+ * (lib/core/events/schema.ts) and to the frozen settings beside it, a line here, its order in ORDER_KEYS, and their words.
  */
 type EvenRow = { readonly mirrored: boolean; readonly firstOnAxis: boolean; readonly shownAs: OrderKey }
 const EVEN_ROWS: Readonly<Record<ParityRule["evenRule"], EvenRow>> = {

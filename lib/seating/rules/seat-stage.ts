@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatingNote } from "../schema"
 import type { ParityRule } from "./rostrum"
 import { rostrumSeats } from "./rostrum-seats"

@@ -1,4 +1,4 @@
-import type { Category, Participant } from "@/lib/people/schema"
+import type { Category, Participant } from "@/lib/core/people/schema"
 import type { SeatingSettings } from "../schema"
 import { type Delegation, delegationBlocks, delegationSeats, fittingDelegations } from "./delegations"
 import type { Grid, GridSeat } from "./grid"

@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatHallInput, SeatingSeat, SeatMove } from "../schema"
 import type { MoveRefusal } from "../schema/refusals"
 import { attendingOf } from "./attending"

@@ -1,5 +1,5 @@
-import { kindRules } from "@/lib/meetings/schema/kinds"
-import type { Participant } from "@/lib/people/schema"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatHallInput, SeatingNote } from "../schema"
 import { attendingOf } from "./attending"
 

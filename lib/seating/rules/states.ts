@@ -1,5 +1,5 @@
-import type { EventSettings } from "@/lib/events/schema"
-import { kindRules } from "@/lib/meetings/schema/kinds"
+import type { EventSettings } from "@/lib/core/events/schema"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { SeatingFinding } from "../schema"
 import type { PastSeat } from "../schema/history"
 import { releaseFormat } from "../schema/release-format"

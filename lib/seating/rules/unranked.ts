@@ -1,4 +1,4 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatingFinding } from "../schema"
 import type { PlanToCheck, SeatedPerson } from "../schema/plan-to-check"
 import { stagePeople } from "./stage-people"

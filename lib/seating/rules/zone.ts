@@ -1,4 +1,4 @@
-import type { Category, Participant } from "@/lib/people/schema"
+import type { Category, Participant } from "@/lib/core/people/schema"
 import type { SeatGiven, SeatHold } from "../schema"
 import { type Exits, exitFinder } from "./exits"
 import type { GridSeat } from "./grid"

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
+import { idInput } from "@/lib/core/events/schema"
 
 /**
  * recommended: for each row and block the method that changes least. closeUp 补位, pullReserve 抽补, reseat 重排,

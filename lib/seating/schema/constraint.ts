@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
-import { CATEGORIES } from "@/lib/people/schema"
+import { idInput } from "@/lib/core/events/schema"
+import { CATEGORIES } from "@/lib/core/people/schema"
 
 /**
  * Properties of a person at this meeting, besides category and delegation. speaker and chair come from the meeting's

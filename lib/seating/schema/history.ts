@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
+import { idInput } from "@/lib/core/events/schema"
 
 /** A person's seat at one session of the term. Counts only the rows of the deputies, 1 = the front. */
 export type SeatPlace = {

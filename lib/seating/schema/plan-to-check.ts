@@ -1,6 +1,6 @@
-import type { Participant } from "@/lib/people/schema"
-import type { Seat } from "@/lib/venues/schema"
-import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "."
 import type { PastSeat } from "./history"
 
 /** The input of the engine with a finished plan, automatic or manual. `seats` includes the locked ones. */

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { CATEGORIES } from "@/lib/people/schema"
+import { CATEGORIES } from "@/lib/core/people/schema"
 import { gaveWayReason, requiredReason } from "./constraint-words"
 
 const category = z.enum(CATEGORIES)

@@ -1,4 +1,4 @@
-import type { SeatParts } from "../schema"
+import type { SeatParts } from "."
 
 export type MoveRefusal =
   | ({

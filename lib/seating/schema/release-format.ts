@@ -1,10 +1,10 @@
 import { z } from "zod"
-import { frozenEventV1 } from "@/lib/events/schema/frozen"
+import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
 import { frozenFormat } from "@/lib/kernel/frozen"
-import { kindSinceV2 } from "@/lib/meetings/schema/frozen"
-import { frozenGroupV1, frozenPersonV1 } from "@/lib/people/schema/frozen"
-import { frozenAwayV1 } from "@/lib/presence/schema/frozen"
-import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/venues/schema/frozen"
+import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
+import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
+import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
+import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 
 const participationIds = z.array(z.string()).readonly()
 
@@ -31,7 +31,7 @@ const releaseV1 = z.object({
 })
 
 /**
- * Since version 2 the kind of the meeting is an identifier or free text: lib/meetings/schema/kinds.ts. `away`: who of its
+ * Since version 2 the kind of the meeting is an identifier or free text: lib/core/meetings/schema/kinds.ts. `away`: who of its
  * people does not come; undefined when all do. `companions`: seats kept for companions; undefined for none.
  */
 const releaseV2 = releaseV1.extend({

@@ -1,8 +1,8 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
+import { idInput } from "@/lib/core/events/schema"
 import type { Newest } from "@/lib/kernel/frozen"
-import type { Participant } from "@/lib/people/schema"
-import type { SeatParts } from "../schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { SeatParts } from "."
 import type { releaseFormat } from "./release-format"
 
 const RELEASE_STATUSES = ["SUBMITTED", "CHECKED", "APPROVED", "RETURNED", "WITHDRAWN"] as const

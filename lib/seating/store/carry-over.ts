@@ -1,4 +1,4 @@
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { seatingSituations } from "../queries/situation"

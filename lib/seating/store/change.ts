@@ -1,6 +1,6 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { setRanks } from "@/lib/people/store/ranks"
+import { setRanks } from "@/lib/core/people/store/ranks"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { changeInput } from "../queries/change"
 import { attendingOf } from "../rules/attending"

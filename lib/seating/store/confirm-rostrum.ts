@@ -1,6 +1,6 @@
-import { writeAudit } from "@/lib/audit/store"
-import { mayEditArea } from "@/lib/events/policy"
-import { inEventAs } from "@/lib/events/store/lock"
+import { writeAudit } from "@/lib/core/audit/store"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { inEventAs } from "@/lib/core/events/store/lock"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 

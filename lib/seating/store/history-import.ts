@@ -1,10 +1,10 @@
-import { writeAudit } from "@/lib/audit/store"
-import { type DraftRefusal, openDraft } from "@/lib/events/store/draft"
+import { writeAudit } from "@/lib/core/audit/store"
+import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import type { ImportChoices } from "@/lib/sheets/import"
+import type { ImportChoices } from "@/lib/kernel/sheets/import"
 import { type HistoryReadRefusal, plannedHistory } from "../queries/history-import"
 import type { PastSeat } from "../schema/history"
 

@@ -1,5 +1,5 @@
-import { writeAudit } from "@/lib/audit/store"
-import { type DraftRefusal, openDraft } from "@/lib/events/store/draft"
+import { writeAudit } from "@/lib/core/audit/store"
+import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"

@@ -1,5 +1,5 @@
-import type { EventAccess } from "@/lib/events/queries/access"
-import { openDraft } from "@/lib/events/store/draft"
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import { openDraft } from "@/lib/core/events/store/draft"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"

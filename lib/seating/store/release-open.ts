@@ -1,5 +1,5 @@
-import type { EventAccess } from "@/lib/events/queries/access"
-import { lockEvent } from "@/lib/events/store/lock"
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import { lockEvent } from "@/lib/core/events/store/lock"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"

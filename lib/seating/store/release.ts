@@ -1,6 +1,6 @@
-import { writeAudit } from "@/lib/audit/store"
-import { admitChecker } from "@/lib/events/store/checker"
-import { lockEvent } from "@/lib/events/store/lock"
+import { writeAudit } from "@/lib/core/audit/store"
+import { admitChecker } from "@/lib/core/events/store/checker"
+import { lockEvent } from "@/lib/core/events/store/lock"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -124,7 +124,7 @@ export const checkRelease = (actor: Actor, ask: CheckReleaseAsk, now: Date): Ste
   })
 
 /**
- * 批准: allows printing as final, in the caller's transaction, which publishes the seats (lib/publishing/store/release.ts).
+ * 批准: allows printing as final, in the caller's transaction, which publishes the seats (lib/workflows/publishing/store/release.ts).
  * Never by the author. Refusals as for checking, and release_not_checked.
  */
 export const approveSeats = (

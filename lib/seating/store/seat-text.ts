@@ -1,4 +1,4 @@
-import { seatName } from "@/lib/venues/rules/seat-name"
+import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { OpenPlan } from "./open"
 
 /** "7排5座", "主席台1排9座"; null without a seat. Always in the office's language. */

@@ -1,4 +1,4 @@
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"

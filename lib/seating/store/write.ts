@@ -1,4 +1,4 @@
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"

@@ -1,4 +1,4 @@
-import { deadBefore } from "@/lib/directory/queries/deaths"
+import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import type { Tx } from "@/lib/platform/db"
 import type { DeathFacts } from "../facts"
 

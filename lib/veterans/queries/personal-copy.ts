@@ -1,4 +1,4 @@
-import type { CopyLine, PersonalCopy } from "@/lib/nouns/schema/personal-copy"
+import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { TEXT_FIELDS } from "../schema/veteran"

@@ -1,4 +1,4 @@
-import type { SearchHit, SearchQuestion } from "@/lib/nouns/schema/search"
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { daysWords } from "../rules/day-words"

@@ -1,4 +1,4 @@
-import type { Travel } from "@/lib/dispatch/schema"
+import type { Travel } from "@/lib/cars/dispatch/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { MissingCause, Ride, Round, Stop, StopState, Team } from "../schema/round"
 import type { Veteran } from "../schema/veteran"

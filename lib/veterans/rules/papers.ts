@@ -1,6 +1,6 @@
 import type { Say } from "next-intl"
-import { reportTable } from "@/lib/documents/rules/report"
-import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/documents/schema/report"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"

@@ -1,5 +1,5 @@
-import { planTours } from "@/lib/dispatch/rules/tours/plan"
-import type { TourStop } from "@/lib/dispatch/schema/tours"
+import { planTours } from "@/lib/cars/dispatch/rules/tours/plan"
+import type { TourStop } from "@/lib/cars/dispatch/schema/tours"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Placement, Team } from "../schema/round"
 import { homeKey } from "./address"

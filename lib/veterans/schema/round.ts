@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { calendarDay, idInput } from "@/lib/events/schema"
+import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { type Car, LONGEST_NOTE, LONGEST_WISH, STOP_RESULTS } from "./phone"
 import { MOST_VETERANS, perhapsDay, perhapsId, revision, TEXT_LIMITS } from "./veteran"
 

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { calendarDay, idInput } from "@/lib/events/schema"
-import { FIELDS } from "@/lib/people/schema/fields"
+import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 
 /** The id of the office's one roll. */
 export const ROLL_ID = "office"

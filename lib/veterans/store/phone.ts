@@ -1,4 +1,4 @@
-import type { OpenedLink } from "@/lib/directory/queries/standing-links"
+import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"

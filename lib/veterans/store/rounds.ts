@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"

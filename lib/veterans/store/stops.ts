@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/audit/store"
+import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"

@@ -1,6 +1,6 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/audit/store"
-import { personFor } from "@/lib/directory/queries/person"
+import { writeAudit } from "@/lib/core/audit/store"
+import { personFor } from "@/lib/core/directory/queries/person"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { MOST_TEAMS, type oneTeamAsk, type teamAsk } from "../schema/round"

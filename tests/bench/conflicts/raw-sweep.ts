@@ -1,6 +1,6 @@
 import IntervalTree from "@flatten-js/interval-tree"
-import { sweepOverlaps } from "@/lib/conflicts/rules/overlap-sweep"
-import { timelines } from "@/lib/conflicts/rules/timelines"
+import { sweepOverlaps } from "@/lib/schedule/conflicts/rules/overlap-sweep"
+import { timelines } from "@/lib/schedule/conflicts/rules/timelines"
 import { randomOf } from "../../support/random"
 import type { BenchLine } from "../line"
 

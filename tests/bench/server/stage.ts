@@ -1,4 +1,4 @@
-import { linkTokensFor } from "@/lib/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { loadDemo } from "@/lib/cli/demo-data"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"

@@ -1,4 +1,4 @@
-import { DOCUMENT_KINDS, type DocumentKind, MEETING_KINDS_OF_PAPER, SHEET_KINDS } from "@/lib/documents/schema"
+import { DOCUMENT_KINDS, type DocumentKind, MEETING_KINDS_OF_PAPER, SHEET_KINDS } from "@/lib/session/documents/schema"
 import { installedBrowser } from "../../support/chromium"
 import { rosterFile } from "../../support/roster-file"
 import type { Stage } from "./stage"

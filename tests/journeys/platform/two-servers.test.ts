@@ -3,7 +3,7 @@ import { stopServing } from "@/lib/cli/serve"
 import { useBrowser } from "@/tests/support/browser"
 import { externalSample } from "@/tests/support/external-database"
 import { serveToo } from "@/tests/support/product"
-import { type MailServer, startMailServer } from "../../store/notices/mail/mail-server"
+import { type MailServer, startMailServer } from "../../store/core/notices/mail/mail-server"
 import { block, blockIn, boardOf } from "../steps/board"
 import { rows } from "../steps/database"
 

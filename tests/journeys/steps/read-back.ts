@@ -1,7 +1,7 @@
 import { Workbook } from "exceljs"
 import type { Page } from "playwright-core"
 import { expect } from "vitest"
-import { linkTokensFor } from "@/lib/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { closeDb } from "@/lib/platform/db"
 import { openPage, PHONE } from "@/tests/support/browser"
 import { textOf } from "@/tests/support/pdf-text"

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { expect, test } from "vitest"
-import { NOUNS } from "@/lib/nouns/list"
+import { NOUNS } from "@/lib/workflows/nouns/list"
 
 const root = path.resolve(import.meta.dirname, "../../..")
 const read = (page: string): string => readFileSync(path.join(root, page), "utf8")

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { type OfflineOutside, OfflineSession } from "@/components/offline/session"
+import { type OfflineOutside, OfflineSession } from "@/components/workflows/offline/session"
 import { OFFLINE_BATCH, type Queued } from "@/lib/kernel/offline"
 
 /** A phone whose network can be spoilt, and a server that takes each nonce once and refuses numbers below zero. */

@@ -9,10 +9,10 @@ const SHORT: Readonly<Record<string, string>> = {
   "lib/platform/base-url.ts": "a setting of the operator",
   "lib/platform/env.ts": "a setting of the operator",
   "lib/platform/join-pdf.ts": "the dictionaries that Typst writes, whose brackets are closed",
-  "lib/buses/rules/read-arrival.ts": "200 characters",
-  "lib/lodging/rules/import/guests.ts": "400 characters",
-  "lib/venues/rules/find-seats.ts": "100 characters",
-  "lib/meetings/rules/import/time-first.ts": "200 characters",
+  "lib/logistics/buses/rules/read-arrival.ts": "200 characters",
+  "lib/logistics/lodging/rules/import/guests.ts": "400 characters",
+  "lib/core/venues/rules/find-seats.ts": "100 characters",
+  "lib/core/meetings/rules/import/time-first.ts": "200 characters",
 }
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))

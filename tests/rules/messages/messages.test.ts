@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { IntlMessageFormat } from "intl-messageformat"
 import { describe, expect, it } from "vitest"
-import { CARD_FORMATS, DOCUMENT_KINDS } from "@/lib/documents/schema"
-import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/events/schema"
+import { CARD_FORMATS, DOCUMENT_KINDS } from "@/lib/session/documents/schema"
+import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
 import { LOCALES } from "@/lib/kernel/locale"
-import { CATEGORIES, FIELD_NAMES, type FieldName, fieldOf } from "@/lib/people/schema/fields"
+import { CATEGORIES, FIELD_NAMES, type FieldName, fieldOf } from "@/lib/core/people/schema/fields"
 import { messagesOf } from "@/lib/platform/messages"
-import { ROOM_FIELDS, TRAVEL_FIELDS } from "@/lib/venues/rules/import/fields"
+import { ROOM_FIELDS, TRAVEL_FIELDS } from "@/lib/core/venues/rules/import/fields"
 
 const root = path.resolve(import.meta.dirname, "../../..")
 /** The words all other languages are held against. */
@@ -115,7 +115,7 @@ it("every refusal has words", () => {
   const words = new Set(flat(messagesOf(SOURCE).refusals as Words).map(([key]) => key))
   // The steps of an explained order of names and the reasons of dispatch are codes as well, but no refusals.
   const asked = code
-    .filter(({ file }) => file !== "lib/names/schema.ts" && !file.startsWith("lib/dispatch/"))
+    .filter(({ file }) => file !== "lib/core/names/schema.ts" && !file.startsWith("lib/cars/dispatch/"))
     .flatMap(({ file, text }) =>
       [
         ...text.matchAll(/refuse\(\{\s*code:\s*"([a-z_0-9]+)"/g),

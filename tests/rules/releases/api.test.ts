@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
-import { descriptionText } from "@/lib/api/store/description"
+import { descriptionText } from "@/lib/workflows/api/store/description"
 import type { Json } from "@/tests/support/api/breaches"
 import { apiChanges } from "@/tests/support/releases/api-changes"
 import { fileOf, RECORDING, releasesAfter, writeRecord } from "@/tests/support/releases/recorded"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { withClosed } from "@/lib/seating/rules/closed-seats"
 import { seatHall } from "@/lib/seating/rules/seat-hall"

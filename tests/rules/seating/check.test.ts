@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { longestRising } from "@/lib/kernel/rising"
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import type { SeatTaken } from "@/lib/seating/schema"

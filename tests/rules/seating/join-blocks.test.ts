@@ -5,7 +5,7 @@ import { sectionGrids } from "@/lib/seating/rules/grid"
 import { joinBlocks } from "@/lib/seating/rules/join-blocks"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import type { ZonePlace } from "@/lib/seating/rules/section-plan"
-import { hallGeometry } from "@/lib/venues/rules/geometry"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { randomOf } from "@/tests/support/random"
 import { ask, person } from "./sample"
 

@@ -7,8 +7,8 @@ import { comparePlans } from "@/lib/seating/rules/plan-differences"
 import { afterStep, isEmptyStep, type PlanStep } from "@/lib/seating/rules/steps"
 import type { SeatingSeat } from "@/lib/seating/schema"
 import type { PlaceIndex } from "@/lib/seating/schema/placing"
-import { hallGeometry } from "@/lib/venues/rules/geometry"
-import type { HallDescription } from "@/lib/venues/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription } from "@/lib/core/venues/schema"
 
 /** A stage of three; five rows of 3 + aisle + 3, the last one shorter, one seat out of use. */
 const description: HallDescription = {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import ExcelJS from "exceljs"
-import type { Category, Participant } from "@/lib/people/schema"
+import type { Category, Participant } from "@/lib/core/people/schema"
 import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
-import { hallGeometry } from "@/lib/venues/rules/geometry"
-import { type HallGeometry, hallDescription } from "@/lib/venues/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { type HallGeometry, hallDescription } from "@/lib/core/venues/schema"
 import { person } from "@/tests/support/plain"
 
 const FOLDER = join(import.meta.dirname, "../../../prisma/sample/county-session")

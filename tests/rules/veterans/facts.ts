@@ -1,4 +1,4 @@
-import { travelOf } from "@/lib/dispatch/rules/travel"
+import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import { blankStop, type RoundFacts } from "@/lib/veterans/rules/lines"
 import type { Placement, Round, Team } from "@/lib/veterans/schema/round"
 import { type Veteran, veteranDetails } from "@/lib/veterans/schema/veteran"

@@ -120,7 +120,7 @@ describe("whoever takes a file with people in it is in the audit log", () => {
     if (answer.status !== 200 || !saved) return expect(answer.status).not.toBe(500)
     seen.add(name)
     const written = (await db().auditEntry.count()) - before
-    expect(written, `${name} hands out a file: recordHandOut (lib/audit/store.ts), or say why it need not`).toBe(
+    expect(written, `${name} hands out a file: recordHandOut (lib/core/audit/store.ts), or say why it need not`).toBe(
       row?.unrecorded ? 0 : 1,
     )
   })

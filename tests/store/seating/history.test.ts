@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
-import { eventSettings } from "@/lib/events/schema"
+import { eventSettings } from "@/lib/core/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { previewHistory } from "@/lib/seating/queries/history-import"

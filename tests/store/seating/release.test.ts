@@ -1,17 +1,17 @@
 import { beforeEach, describe, expect, it } from "vitest"
-import { releaseDesk } from "@/lib/documents/queries/release-desk"
-import { latestPublished } from "@/lib/itineraries/queries/versions"
+import { releaseDesk } from "@/lib/session/documents/queries/release-desk"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { proposeVersion } from "@/lib/publishing/store/propose"
-import { approveRelease } from "@/lib/publishing/store/release"
+import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
+import { approveRelease } from "@/lib/workflows/publishing/store/release"
 import { rostrumAlarm } from "@/lib/seating/queries/release"
 import { applyMoves } from "@/lib/seating/store/move"
 import { checkRelease, returnRelease, submitRelease, withdrawRelease } from "@/lib/seating/store/release"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { freshDatabase } from "../../support/database"
-import { accepted, codeOf, NOW, published } from "../publishing/flow"
-import { type SmallSession, smallSession } from "../publishing/session"
+import { accepted, codeOf, NOW, published } from "../workflows/publishing/flow"
+import { type SmallSession, smallSession } from "../workflows/publishing/session"
 
 freshDatabase()
 filesAgree()

@@ -10,7 +10,7 @@ import { copyPlan } from "@/lib/seating/store/copy"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createAndArrangePlan, createPlan } from "@/lib/seating/store/plan"
-import { turnStep } from "@/lib/undo/store/turn"
+import { turnStep } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
 import { code, type Session, session, user } from "./session"
 

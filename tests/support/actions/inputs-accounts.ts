@@ -1,4 +1,4 @@
-import { eventSettings } from "@/lib/events/schema"
+import { eventSettings } from "@/lib/core/events/schema"
 import type { Trial } from "./inputs"
 import { ORGANISER, WORLD } from "./world"
 

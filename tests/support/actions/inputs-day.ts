@@ -7,7 +7,7 @@ const election = { ...meeting, electionId: "none" }
 const reason = "登记有误"
 const posts = [{ id: "副主任", office: "vice", round: "first", seats: 1, candidates: ["人员甲", "人员乙"] }]
 
-/** The seeded event is not published; tests/store/attendance has one that is. */
+/** The seeded event is not published; tests/store/day/attendance has one that is. */
 const unpublished = (input: object, allowedFor?: Trial["allowedFor"]): Trial => ({
   input,
   allowedFor,

@@ -1,4 +1,4 @@
-import type { FormName } from "@/components/itinerary/post-form"
+import type { FormName } from "@/components/session/itinerary/post-form"
 import type { Trial } from "./inputs"
 import { WORLD } from "./world"
 

@@ -9,7 +9,7 @@ const upload = () => ({
   choices: null,
 })
 
-/** The desk belongs to the office, and is asked before the item is looked for. What it does with one is in tests/store/replies. */
+/** The desk belongs to the office, and is asked before the item is looked for. What it does with one is in tests/store/deputies/replies. */
 const atDesk = (input: unknown, mayRefuse = ["no_such_handling"]): Trial => ({ input, mayRefuse })
 
 export const replyInputs: Record<string, Trial> = {

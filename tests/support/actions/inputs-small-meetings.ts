@@ -6,7 +6,7 @@ const { versionId, otherRoomId: roomId } = WORLD
 const form = { title: "座谈会", day: ahead(21), from: "14:00", to: "15:00", roomId, names: "张三" }
 /** Whoever books rooms may hold a meeting, wherever else they work. */
 const holders = ["idle_clerk", "other_organiser", "other_clerk"] as const
-/** The seeded meeting is one of a large event. Small ones are tried by each role in tests/store/small-meetings. */
+/** The seeded meeting is one of a large event. Small ones are tried by each role in tests/store/workflows/small-meetings. */
 const ofLargeEvent = { meetingId: WORLD.meetingId }
 const mayRefuse = ["no_such_meeting"]
 

@@ -4,7 +4,7 @@ import { WORLD } from "./world"
 const { eventId, personId: participationId, taskId: someId } = WORLD
 const day = "2027-01-12"
 const fields = { unit: "临江市人大常委会", purpose: "考察", startsOn: day }
-/** The seeded event is no visit. Visits are tried by each role in tests/store/visits. */
+/** The seeded event is no visit. Visits are tried by each role in tests/store/logistics/visits. */
 const ofVisit = (input: object = {}): Trial => ({ input: { eventId, ...input }, mayRefuse: ["no_such_event"] })
 const ofOffice = (input: object, mayRefuse: string[] = []): Trial => ({
   input,

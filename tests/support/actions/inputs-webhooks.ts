@@ -1,6 +1,6 @@
 import type { Trial } from "./inputs"
 
-/** No address is entered here: webhooks are sent only in tests/store/webhooks, to a server of that test. */
+/** No address is entered here: webhooks are sent only in tests/store/core/webhooks, to a server of that test. */
 const unknown = (more: object = {}): Trial => ({
   input: { webhookId: "none", ...more },
   mayRefuse: ["no_such_webhook"],

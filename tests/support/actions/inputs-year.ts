@@ -2,7 +2,7 @@ import type { Trial } from "./inputs"
 import { WORLD } from "./world"
 
 const { eventId, taskId: someId } = WORLD
-/** The plan belongs to the office. Its readers and writers are tried by each role in tests/store/year. */
+/** The plan belongs to the office. Its readers and writers are tried by each role in tests/store/workflows/year. */
 const ofPlan = (input: object, mayRefuse: string[] = []): Trial => ({
   input,
   allowedFor: ["idle_clerk", "other_organiser", "other_clerk"],

@@ -103,7 +103,7 @@ const rooms: Law = {
     modules.flatMap(({ file }) => {
       const { area, noun, room } = placeOf(file)
       if (area !== "noun") return []
-      if (floorOf(noun) < 0) return [`${file}: “${noun}” is not in lib/nouns/list.ts`]
+      if (floorOf(noun) < 0) return [`${file}: “${noun}” is not in lib/workflows/nouns/list.ts`]
       return ROOMS.includes(room) ? [] : [`${file}: a noun has only ${ROOMS.join(", ")} — as a file or a folder`]
     }),
 }
@@ -132,7 +132,7 @@ const functions: Law = {
     }),
 }
 
-/** Problems of imported files have severities of their own (lib/sheets/import.ts). */
+/** Problems of imported files have severities of their own (lib/kernel/sheets/import.ts). */
 const severities: Law = {
   name: "severities are compared by lib/kernel/severity.ts alone",
   broken: (modules) =>

@@ -14,12 +14,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
   { copy: /^const (DAY|DAY_MINUTES|MINUTES_A_DAY) = (1440|24 \* 60)$/m, home: "lib/kernel/day-minutes.ts", use: "DAY" },
   {
     copy: /\}·\$?\{|venueName\} ?· ?\$\{|venue.*\.join\("·"\)/,
-    home: "lib/venues/rules/room-title.ts",
+    home: "lib/core/venues/rules/room-title.ts",
     use: "roomTitle()",
   },
   {
     copy: /(全体会议|预备会议?|全会)(\||", ")(全体会议|预备会|全会)/,
-    home: "lib/meetings/schema/kinds.ts",
+    home: "lib/core/meetings/schema/kinds.ts",
     use: "isPlenary(), PLENARY_WORDS",
   },
   {
@@ -34,8 +34,8 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     home: "lib/platform/next-request.ts",
     use: "nextRequestOf(): Node.js 24 cannot copy the proxy that a route handler is given",
   },
-  { copy: /[`']notice:/, home: "lib/notices/rules/mail-key.ts", use: "noticeRound()" },
-  { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/events/policy.ts", use: "authorsOf()" },
+  { copy: /[`']notice:/, home: "lib/core/notices/rules/mail-key.ts", use: "noticeRound()" },
+  { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/core/events/policy.ts", use: "authorsOf()" },
   {
     copy: /(locale|lang|language) [!=]== "/,
     home: "lib/kernel/locale.ts",

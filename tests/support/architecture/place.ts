@@ -21,7 +21,7 @@ export type Place = {
 
 /** The folders of the list of nouns, in its order. Read as text, so that choosing tests loads nothing of the product. */
 function listedNouns(): string[] {
-  const list = readFileSync(new URL("../../../lib/nouns/list.ts", import.meta.url), "utf8")
+  const list = readFileSync(new URL("../../../lib/workflows/nouns/list.ts", import.meta.url), "utf8")
   return [...list.matchAll(/^ {2}(\w+),$/gm)].map(([, name = ""]) => name.replace(/[A-Z]/g, "-$&").toLowerCase())
 }
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 
 export type Import = {
-  /** A file of ours ("lib/people/store/import.ts") or a package ("next/cache"). */
+  /** A file of ours ("lib/core/people/store/import.ts") or a package ("next/cache"). */
   readonly target: string
   readonly ours: boolean
   /** Gone when compiled: `import type …`. */

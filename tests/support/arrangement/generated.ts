@@ -1,4 +1,4 @@
-import type { Problem } from "@/lib/arrangement/schema"
+import type { Problem } from "@/lib/schedule/arrangement/schema"
 import { randomOf } from "../random"
 
 type Times = readonly (readonly [value: number, times: number])[]

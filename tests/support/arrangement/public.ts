@@ -1,5 +1,5 @@
 import path from "node:path"
-import type { Problem } from "@/lib/arrangement/schema"
+import type { Problem } from "@/lib/schedule/arrangement/schema"
 import { readProblem } from "@/lib/cli/arrange/problem-file"
 
 /** A published instance of the meeting scheduling problem (tests/data). */

@@ -1,4 +1,4 @@
-import type { Problem, RealRules } from "@/lib/arrangement/schema"
+import type { Problem, RealRules } from "@/lib/schedule/arrangement/schema"
 import { randomOf } from "../random"
 
 type Pick = (below: number) => number

@@ -1,5 +1,5 @@
-import { search } from "@/lib/arrangement/rules/search"
-import type { Problem, Score } from "@/lib/arrangement/schema"
+import { search } from "@/lib/schedule/arrangement/rules/search"
+import type { Problem, Score } from "@/lib/schedule/arrangement/schema"
 
 const used = (): number => {
   const { user, system } = process.cpuUsage()

@@ -1,8 +1,8 @@
-import type { ConflictPlan } from "@/lib/conflicts/schema"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan, ScopeItem } from "@/lib/meetings/schema"
-import { usualWord } from "@/lib/meetings/schema/kinds"
+import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
+import { usualWord } from "@/lib/core/meetings/schema/kinds"
 import { person, room } from "../plain"
 
 const ZONE = "Asia/Shanghai"

@@ -1,4 +1,4 @@
-import { travelOf } from "@/lib/dispatch/rules/travel"
+import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import {
   type DispatchProblem,
   LEGAL_REST,
@@ -6,8 +6,8 @@ import {
   type RideRequest,
   type Travel,
   type Vehicle,
-} from "@/lib/dispatch/schema"
-import type { TourProblem } from "@/lib/dispatch/schema/tours"
+} from "@/lib/cars/dispatch/schema"
+import type { TourProblem } from "@/lib/cars/dispatch/schema/tours"
 import { diceOf } from "./instances"
 
 /** "9:30" in minutes. */

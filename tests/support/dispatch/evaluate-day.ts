@@ -1,6 +1,6 @@
 // Holds trips and tours against their problem. It uses nothing of the engine but its types.
-import type { DispatchProblem, RideRequest, Travel, Trip, TripStop, Vehicle } from "@/lib/dispatch/schema"
-import type { TourPlan, TourProblem } from "@/lib/dispatch/schema/tours"
+import type { DispatchProblem, RideRequest, Travel, Trip, TripStop, Vehicle } from "@/lib/cars/dispatch/schema"
+import type { TourPlan, TourProblem } from "@/lib/cars/dispatch/schema/tours"
 
 type Demand = (holds: boolean, fault: string) => void
 

@@ -1,5 +1,5 @@
 import { dayAfter } from "@/lib/kernel/when/days"
-import type { Allocation, Guest, GuestRoom } from "@/lib/lodging/schema/allocation"
+import type { Allocation, Guest, GuestRoom } from "@/lib/logistics/lodging/schema/allocation"
 import { pickerOf, randomOf } from "../random"
 
 export type Problem = { guests: Guest[]; rooms: GuestRoom[] }

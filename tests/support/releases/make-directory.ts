@@ -1,4 +1,4 @@
-import { standingToken } from "@/lib/directory/queries/standing-links"
+import { standingToken } from "@/lib/core/directory/queries/standing-links"
 import { db } from "@/lib/platform/db"
 import type { SmallSession } from "./make-plan"
 import { act } from "./visitor"

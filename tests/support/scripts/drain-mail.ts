@@ -1,5 +1,5 @@
 // Sends the mails of DATABASE_URL to SMTP_URL, on a computer whose clock is SKEW milliseconds ahead.
-import { drainOutbox } from "@/lib/notices/store/drain"
+import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { clock } from "@/lib/platform/clock"
 import { startFollowingClock } from "@/lib/platform/clock-pump"
 import { closeDb } from "@/lib/platform/db"

@@ -2,7 +2,7 @@
 // with LINGER it stays until it is killed.
 
 import { closeDb, db } from "@/lib/platform/db"
-import { publishVersion } from "@/lib/publishing/store/publish"
+import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 
 const { VERSION_ID = "", USER_ID = "" } = process.env
 const user = await db().user.findUniqueOrThrow({ where: { id: USER_ID } })

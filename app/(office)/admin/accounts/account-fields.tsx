@@ -2,7 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { LinkablePerson } from "@/lib/accounts/queries/accounts"
+import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
 import { type PlainRole, ROLES, type Role } from "@/lib/kernel/actor"
 import { colonOf } from "@/lib/kernel/listed"
 

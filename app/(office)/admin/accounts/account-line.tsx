@@ -7,8 +7,8 @@ import { ConfirmDialog } from "@/components/ui/dialog"
 import { Menu } from "@/components/ui/menu"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
-import type { LinkablePerson } from "@/lib/accounts/queries/accounts"
-import type { AccountRow } from "@/lib/accounts/schema"
+import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
+import type { AccountRow } from "@/lib/core/accounts/schema"
 import {
   endSessionsAction,
   resetPasswordAction,

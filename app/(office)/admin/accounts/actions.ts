@@ -2,10 +2,10 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { createAccountInput, oneAccountInput, updateAccountInput } from "@/lib/accounts/schema"
-import { endSessions, setDisabled, unlockAccount } from "@/lib/accounts/store/access"
-import { createAccount, resetPassword, updateAccount } from "@/lib/accounts/store/accounts"
-import { resetSecondFactor } from "@/lib/accounts/store/second-factor"
+import { createAccountInput, oneAccountInput, updateAccountInput } from "@/lib/core/accounts/schema"
+import { endSessions, setDisabled, unlockAccount } from "@/lib/core/accounts/store/access"
+import { createAccount, resetPassword, updateAccount } from "@/lib/core/accounts/store/accounts"
+import { resetSecondFactor } from "@/lib/core/accounts/store/second-factor"
 import { formAction } from "@/lib/platform/action"
 
 export const createAccountAction = formAction("account.create", createAccountInput, createAccount, refresh)

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { Button, LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { AuditFilter } from "@/lib/audit/schema"
+import type { AuditFilter } from "@/lib/core/audit/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 
 type Props = { filter: AuditFilter; nouns: readonly string[]; events: readonly { id: string; title: string }[] }

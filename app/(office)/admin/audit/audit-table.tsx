@@ -1,7 +1,7 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Scroller } from "@/components/ui/scroller"
-import { auditWords } from "@/lib/audit/queries/words"
-import type { AuditLine } from "@/lib/audit/schema"
+import { auditWords } from "@/lib/core/audit/queries/words"
+import type { AuditLine } from "@/lib/core/audit/schema"
 import { colonOf } from "@/lib/kernel/listed"
 import { DEFAULT_ZONE, dayOf, timeOf } from "@/lib/kernel/zoned"
 

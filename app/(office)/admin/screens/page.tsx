@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import type { Translator } from "next-intl"
-import { CopyField } from "@/components/feeds/copy-field"
+import { CopyField } from "@/components/core/feeds/copy-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { buttonClass } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
@@ -11,8 +11,8 @@ import { requireActor } from "@/lib/platform/auth"
 import { baseUrl } from "@/lib/platform/base-url"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { type ScreenDto, screensFor } from "@/lib/screens/queries/screens"
-import { roomTitle } from "@/lib/venues/rules/room-title"
+import { type ScreenDto, screensFor } from "@/lib/integration/screens/queries/screens"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { removeScreenAction, saveScreenAction } from "./actions"
 
 export async function generateMetadata() {

@@ -6,7 +6,7 @@ import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import { SECOND_FACTOR_FOR, type SignInRules } from "@/lib/accounts/schema/sign-in-rules"
+import { SECOND_FACTOR_FOR, type SignInRules } from "@/lib/core/accounts/schema/sign-in-rules"
 import { updateSignInRulesAction } from "./actions"
 
 const NUMBERS = {

@@ -7,7 +7,7 @@ import {
   sendAgainAsk,
   switchWebhookAsk,
   webhookAsk,
-} from "@/lib/webhooks/schema/asks"
+} from "@/lib/core/webhooks/schema/asks"
 import {
   changeWebhook,
   registerWebhook,
@@ -16,7 +16,7 @@ import {
   sendWebhookAgain,
   switchWebhook,
   testWebhook,
-} from "@/lib/webhooks/store/addresses"
+} from "@/lib/core/webhooks/store/addresses"
 
 export const registerWebhookAction = timedAction("webhook.create", registerWebhookAsk, registerWebhook, refresh)
 export const changeWebhookAction = timedAction("webhook.update", changeWebhookAsk, changeWebhook, refresh)

@@ -3,7 +3,7 @@ import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { PlainTable } from "@/components/ui/plain-table"
 import { messageOfData } from "@/lib/kernel/sentence"
-import type { WebhookDto, WebhookLog } from "@/lib/webhooks/queries"
+import type { WebhookDto, WebhookLog } from "@/lib/core/webhooks/queries"
 import { sendWebhookAgainAction } from "./actions"
 import { kindWords } from "./words"
 

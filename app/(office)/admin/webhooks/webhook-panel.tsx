@@ -1,12 +1,12 @@
 import type { Translator } from "next-intl"
 import type { ReactNode } from "react"
-import { CopyField } from "@/components/feeds/copy-field"
+import { CopyField } from "@/components/core/feeds/copy-field"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { Callout, Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { WebhookDto } from "@/lib/webhooks/queries"
+import type { WebhookDto } from "@/lib/core/webhooks/queries"
 import {
   changeWebhookAction,
   removeWebhookAction,

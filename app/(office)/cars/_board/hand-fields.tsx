@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
-import { STEP } from "@/lib/cars/rules/timing"
+import { STEP } from "@/lib/cars/cars/rules/timing"
 import { type Hand, restingHand, type Subject } from "./hand"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"

@@ -1,7 +1,7 @@
-import { moveTrip, placeRide } from "@/lib/cars/rules/moves"
-import { rideOf, ridesWith, stopsOf, tripOf } from "@/lib/cars/rules/rides"
-import { driven, stopsFor, tripThrough } from "@/lib/cars/rules/timing"
-import type { CarPlan, Draft, RideKey } from "@/lib/cars/schema/trip"
+import { moveTrip, placeRide } from "@/lib/cars/cars/rules/moves"
+import { rideOf, ridesWith, stopsOf, tripOf } from "@/lib/cars/cars/rules/rides"
+import { driven, stopsFor, tripThrough } from "@/lib/cars/cars/rules/timing"
+import type { CarPlan, Draft, RideKey } from "@/lib/cars/cars/schema/trip"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 

@@ -1,8 +1,8 @@
-import { type Price, priceFor, tripShares } from "@/lib/car-accounts/rules/price"
-import { CAR_TO_HIRE, type Tariffs } from "@/lib/cars/rules/problem"
-import { pickUpsOf, rideOf, stopsOf } from "@/lib/cars/rules/rides"
-import { driveIn, metresOf } from "@/lib/cars/rules/roads"
-import type { CarPlan, PlannedTrip } from "@/lib/cars/schema/trip"
+import { type Price, priceFor, tripShares } from "@/lib/cars/car-accounts/rules/price"
+import { CAR_TO_HIRE, type Tariffs } from "@/lib/cars/cars/rules/problem"
+import { pickUpsOf, rideOf, stopsOf } from "@/lib/cars/cars/rules/rides"
+import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
+import type { CarPlan, PlannedTrip } from "@/lib/cars/cars/schema/trip"
 
 const TO_HIRE = { id: CAR_TO_HIRE, kind: "SEDAN", hired: true }
 

@@ -2,10 +2,10 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useList } from "@/components/ui/use-list"
-import type { Seat } from "@/lib/cars/rules/effects"
-import { dayIn, pickUpsOf, requestIn, rideOf, whoOf } from "@/lib/cars/rules/rides"
-import { placeName } from "@/lib/cars/rules/roads"
-import type { CarPlan, PlannedTrip, RideKey } from "@/lib/cars/schema/trip"
+import type { Seat } from "@/lib/cars/cars/rules/effects"
+import { dayIn, pickUpsOf, requestIn, rideOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { placeName } from "@/lib/cars/cars/rules/roads"
+import type { CarPlan, PlannedTrip, RideKey } from "@/lib/cars/cars/schema/trip"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
 

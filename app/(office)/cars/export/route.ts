@@ -1,6 +1,6 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { exportAsk } from "@/lib/car-accounts/schema/papers"
-import { exportList } from "@/lib/car-accounts/store/papers"
+import { exportAsk } from "@/lib/cars/car-accounts/schema/papers"
+import { exportList } from "@/lib/cars/car-accounts/store/papers"
 import { route } from "@/lib/platform/route"
 
 /** A list of the fleet, the register or an account, as a spreadsheet or a PDF. */

@@ -1,10 +1,10 @@
 import { useTranslations } from "next-intl"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import { licenceFor } from "@/lib/cars/rules/fitness"
-import { type Driver, LICENCES, MOST_SEATS, VEHICLE_KINDS, type Vehicle } from "@/lib/cars/schema/fleet"
+import { licenceFor } from "@/lib/cars/cars/rules/fitness"
+import { type Driver, LICENCES, MOST_SEATS, VEHICLE_KINDS, type Vehicle } from "@/lib/cars/cars/schema/fleet"
 import { saveDriverAction, saveVehicleAction } from "../actions"
 
 export function VehicleDialog({ vehicle, drivers }: { vehicle?: Vehicle; drivers: readonly Driver[] }) {

@@ -1,13 +1,13 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { ImportWizard } from "@/components/import-wizard/import-wizard"
+import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
-import { IMPORT_FIELDS, type ImportedList } from "@/lib/car-accounts/rules/import/fields"
-import type { ListImported } from "@/lib/car-accounts/store/import"
+import { IMPORT_FIELDS, type ImportedList } from "@/lib/cars/car-accounts/rules/import/fields"
+import type { ListImported } from "@/lib/cars/car-accounts/store/import"
 import { decodeOutcome } from "@/lib/kernel/encoded"
 import { messageOfData } from "@/lib/kernel/sentence"
-import type { ImportPreview } from "@/lib/sheets/import"
+import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { importCarListAction, previewCarListAction } from "../register/actions"
 
 const PAGES: Readonly<Record<ImportedList, string>> = {

@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import type { placesDesk } from "@/lib/cars/queries/desk"
-import { APPROVALS, type Drive } from "@/lib/cars/schema/fleet"
+import type { placesDesk } from "@/lib/cars/cars/queries/desk"
+import { APPROVALS, type Drive } from "@/lib/cars/cars/schema/fleet"
 import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
 
 export type Desk = NonNullable<Awaited<ReturnType<typeof placesDesk>>>

@@ -2,9 +2,9 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { encodedListPreview } from "@/lib/car-accounts/queries/import"
-import { IMPORTED_LISTS } from "@/lib/car-accounts/rules/import/fields"
-import { driverLinkAsk } from "@/lib/car-accounts/schema/driver"
+import { encodedListPreview } from "@/lib/cars/car-accounts/queries/import"
+import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/fields"
+import { driverLinkAsk } from "@/lib/cars/car-accounts/schema/driver"
 import {
   allowanceAsk,
   entryAsk,
@@ -15,24 +15,24 @@ import {
   onePriceAsk,
   priceAsk,
   yearAsk,
-} from "@/lib/car-accounts/schema/money"
-import { answerAsk, pastTripAsk, recordAsk, withdrawAsk } from "@/lib/car-accounts/schema/register"
+} from "@/lib/cars/car-accounts/schema/money"
+import { answerAsk, pastTripAsk, recordAsk, withdrawAsk } from "@/lib/cars/car-accounts/schema/register"
 import {
   addEntry,
   changeAllowance,
   grantAllowances,
   repeatAllowances,
   reverseEntry,
-} from "@/lib/car-accounts/store/allowances"
-import { setDriverLink } from "@/lib/car-accounts/store/driver-links"
-import { deleteExpense, saveExpense } from "@/lib/car-accounts/store/expenses"
-import { importList } from "@/lib/car-accounts/store/import"
-import { enterPastTrip } from "@/lib/car-accounts/store/past-trips"
-import { deletePrice, savePrice } from "@/lib/car-accounts/store/prices"
-import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/car-accounts/store/register"
+} from "@/lib/cars/car-accounts/store/allowances"
+import { setDriverLink } from "@/lib/cars/car-accounts/store/driver-links"
+import { deleteExpense, saveExpense } from "@/lib/cars/car-accounts/store/expenses"
+import { importList } from "@/lib/cars/car-accounts/store/import"
+import { enterPastTrip } from "@/lib/cars/car-accounts/store/past-trips"
+import { deletePrice, savePrice } from "@/lib/cars/car-accounts/store/prices"
+import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/cars/car-accounts/store/register"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/sheets/import"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const recordTripAction = timedAction("car_register.record", recordAsk, recordTrip, refresh)
 export const answerDoubtsAction = timedAction("car_register.answer", answerAsk, answerDoubts, refresh)
@@ -52,8 +52,8 @@ export const addCarEntryAction = timedAction("car_account.entry", entryAsk, addE
 export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntryAsk, reverseEntry, refresh)
 
 const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), choices: importChoices.nullable() })
-const preview = runAside("lib/car-accounts/queries/import", { encodedListPreview })
-const confirm = runAside("lib/car-accounts/store/import", { importList }, { writes: true })
+const preview = runAside("lib/cars/car-accounts/queries/import", { encodedListPreview })
+const confirm = runAside("lib/cars/car-accounts/store/import", { importList }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

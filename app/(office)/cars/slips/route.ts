@@ -1,6 +1,6 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { slipsAsk } from "@/lib/car-accounts/schema/papers"
-import { printSlips } from "@/lib/car-accounts/store/papers"
+import { slipsAsk } from "@/lib/cars/car-accounts/schema/papers"
+import { printSlips } from "@/lib/cars/car-accounts/store/papers"
 import { route } from "@/lib/platform/route"
 
 /** 派车单 as a PDF: `?trip=` one, or `?day=` all of a day. */

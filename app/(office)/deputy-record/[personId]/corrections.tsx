@@ -4,7 +4,7 @@ import { Badge } from "@/components/ui/badge"
 import { SelectField, TextAreaField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import { type Correction, RECORD_LIMITS } from "@/lib/deputy-record/schema/record"
+import { type Correction, RECORD_LIMITS } from "@/lib/deputies/deputy-record/schema/record"
 import { answerCorrectionAction } from "../actions"
 
 const TONES = { open: "amber", corrected: "pine", declined: "neutral" } as const

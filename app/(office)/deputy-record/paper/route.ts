@@ -1,10 +1,10 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { recordPaperAsk } from "@/lib/deputy-record/schema/asks"
-import { printRecords } from "@/lib/deputy-record/store/papers"
+import { recordPaperAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import { printRecords } from "@/lib/deputies/deputy-record/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 
-const print = runAside("lib/deputy-record/store/papers", { printRecords })
+const print = runAside("lib/deputies/deputy-record/store/papers", { printRecords })
 
 /** The yearly sheets, the delegations' table or the version to publish. */
 export const GET = route({ writes: true }, async (request: Request) => {

@@ -3,10 +3,10 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
-import type { UnitLine } from "@/lib/directory/queries/units"
+import type { UnitLine } from "@/lib/core/directory/queries/units"
 import { createBodyAction, deleteBodyAction, deleteUnitAction, eraseUnlistedAction, saveUnitAction } from "../actions"
 import { unitAddress } from "./frame"
 

@@ -1,8 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { PersonLine } from "@/lib/directory/queries/people"
-import type { Paged } from "@/lib/directory/schema/asks"
+import type { PersonLine } from "@/lib/core/directory/queries/people"
+import type { Paged } from "@/lib/core/directory/schema/asks"
 import { listed } from "@/lib/kernel/listed"
 import { ListFoot, PersonLink } from "./frame"
 

@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import type { PersonDetails } from "@/lib/directory/schema/asks"
-import { fieldOf, SEXES } from "@/lib/people/schema/fields"
+import type { PersonDetails } from "@/lib/core/directory/schema/asks"
+import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
 
 type Props = {
   /** Without it the fields are those of a new person. */

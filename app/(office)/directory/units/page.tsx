@@ -2,8 +2,8 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { unitsPage } from "@/lib/directory/queries/units"
-import { directoryView } from "@/lib/directory/schema/asks"
+import { unitsPage } from "@/lib/core/directory/queries/units"
+import { directoryView } from "@/lib/core/directory/schema/asks"
 import { requireActor } from "@/lib/platform/auth"
 import {
   addressWith,

@@ -1,5 +1,5 @@
 import { getTranslations } from "next-intl/server"
-import { openOffice } from "@/lib/events/store/office"
+import { openOffice } from "@/lib/core/events/store/office"
 import { requireActor } from "@/lib/platform/auth"
 import { PlanView } from "../../events/[eventId]/duty/plan/plan-view"
 

@@ -1,11 +1,11 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { importEventAsk } from "@/lib/event-file/schema/file"
-import { uploadEvent } from "@/lib/event-file/store/import"
-import { usualSettings } from "@/lib/events/rules/next-session"
-import { copyEventInput, eventDetails } from "@/lib/events/schema"
-import { copyEvent, createEvent } from "@/lib/events/store/create"
+import { importEventAsk } from "@/lib/workflows/event-file/schema/file"
+import { uploadEvent } from "@/lib/workflows/event-file/store/import"
+import { usualSettings } from "@/lib/core/events/rules/next-session"
+import { copyEventInput, eventDetails } from "@/lib/core/events/schema"
+import { copyEvent, createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
@@ -17,7 +17,7 @@ export const createEventAction = formAction(
 )
 export const copyEventAction = formAction("event.copy", copyEventInput, copyEvent, refresh)
 
-const uploadAside = runAside("lib/event-file/store/import", { uploadEvent }, { writes: true })
+const uploadAside = runAside("lib/workflows/event-file/store/import", { uploadEvent }, { writes: true })
 
 export const importEventAction = timedAction(
   "event.import",

@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { EventDetails } from "@/lib/events/schema"
+import type { EventDetails } from "@/lib/core/events/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { ZONES } from "@/lib/kernel/zones"
 

@@ -7,7 +7,7 @@ import { LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
-import type { ImportedEvent } from "@/lib/event-file/store/import"
+import type { ImportedEvent } from "@/lib/workflows/event-file/store/import"
 import { pick } from "@/lib/kernel/pick"
 import { importEventAction } from "./actions"
 

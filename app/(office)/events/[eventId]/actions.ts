@@ -1,10 +1,10 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { unwaiveAsk, waiveAsk } from "@/lib/conflicts/schema/waiver"
+import { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { unwaiveFinding, waiveFinding } from "@/lib/readiness/store/waive"
+import { unwaiveFinding, waiveFinding } from "@/lib/workflows/readiness/store/waive"
 
 export const waiveFindingAction = formAction(
   "finding.waive",

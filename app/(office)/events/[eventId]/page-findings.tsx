@@ -1,10 +1,10 @@
 import { getTranslations } from "next-intl/server"
-import { FindingsPanel } from "@/components/findings/findings-panel"
-import type { MendPage } from "@/lib/findings/schema"
+import { FindingsPanel } from "@/components/core/findings/findings-panel"
+import type { MendPage } from "@/lib/core/findings/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { currentLocale } from "@/lib/platform/i18n"
-import { findingsOfPages } from "@/lib/readiness/queries/page-findings"
-import { findingWords } from "@/lib/readiness/queries/words"
+import { findingsOfPages } from "@/lib/workflows/readiness/queries/page-findings"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "./actions"
 
 type Props = {

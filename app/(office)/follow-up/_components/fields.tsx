@@ -2,13 +2,13 @@
 
 import { useTranslations } from "next-intl"
 import { useId, useState } from "react"
-import { PersonPicker } from "@/components/directory/person-picker"
-import { HowCounted } from "@/components/office/how-counted"
+import { PersonPicker } from "@/components/core/directory/person-picker"
+import { HowCounted } from "@/components/core/office/how-counted"
 import { TextField } from "@/components/ui/field"
-import { type DueContext, readDue } from "@/lib/follow-up/rules/deadline"
-import { ITEM_LIMITS } from "@/lib/follow-up/schema/asks"
-import { countPeriod } from "@/lib/office/rules/count-period"
-import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
+import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { countPeriod } from "@/lib/core/office/rules/count-period"
+import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
 type DueProps = { label: string; hint?: string; required?: boolean; context: DueContext }
 

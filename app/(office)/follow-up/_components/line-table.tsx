@@ -1,9 +1,9 @@
 import { ItemBadge, LAMP_INK } from "@/components/follow-up/state-badge"
 import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
-import { isDueToLookAgain, type Line } from "@/lib/follow-up/rules/figures"
-import { dayText, firstDueText, lampText, sourceText, type Wording } from "@/lib/follow-up/rules/words"
-import { itemPath } from "@/lib/follow-up/schema/item"
+import { isDueToLookAgain, type Line } from "@/lib/follow-up/follow-up/rules/figures"
+import { dayText, firstDueText, lampText, sourceText, type Wording } from "@/lib/follow-up/follow-up/rules/words"
+import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { useWording } from "./wording"
 
 const SECOND = "block text-ink-2 text-sm"

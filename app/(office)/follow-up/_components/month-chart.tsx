@@ -1,9 +1,9 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Panel } from "@/components/ui/panel"
-import type { MonthClosed } from "@/lib/follow-up/queries/pages"
-import { closedOf } from "@/lib/follow-up/rules/figures"
-import { monthText } from "@/lib/follow-up/rules/words"
-import { ENDINGS, type Ending } from "@/lib/follow-up/schema/item"
+import type { MonthClosed } from "@/lib/follow-up/follow-up/queries/pages"
+import { closedOf } from "@/lib/follow-up/follow-up/rules/figures"
+import { monthText } from "@/lib/follow-up/follow-up/rules/words"
+import { ENDINGS, type Ending } from "@/lib/follow-up/follow-up/schema/item"
 
 const FILLS: Readonly<Record<Ending, string>> = {
   onTime: "var(--color-pine)",

@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
-import { ITEM_LIMITS } from "@/lib/follow-up/schema/asks"
-import { MOVE_KINDS, type ShownStep } from "@/lib/follow-up/schema/item"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { MOVE_KINDS, type ShownStep } from "@/lib/follow-up/follow-up/schema/item"
 import { correctItemStepAction, removeItemStepAction } from "../actions"
 import { EvidenceFields } from "./fields"
 

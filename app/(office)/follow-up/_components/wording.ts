@@ -1,5 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
-import type { Wording } from "@/lib/follow-up/rules/words"
+import type { Wording } from "@/lib/follow-up/follow-up/rules/words"
 
 export const PAPERS = "/follow-up/paper"
 

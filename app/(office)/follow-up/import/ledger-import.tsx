@@ -1,12 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { ImportWizard } from "@/components/import-wizard/import-wizard"
-import type { WizardField } from "@/components/import-wizard/types"
+import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
+import type { WizardField } from "@/components/core/import-wizard/types"
 import { LinkButton } from "@/components/ui/button"
-import type { LedgerImported } from "@/lib/follow-up/store/import"
+import type { LedgerImported } from "@/lib/follow-up/follow-up/store/import"
 import { decodeOutcome } from "@/lib/kernel/encoded"
-import type { ImportPreview } from "@/lib/sheets/import"
+import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { importItemsAction, previewItemsAction } from "../actions"
 
 /** An office's ledger from a file or from pasted text. */

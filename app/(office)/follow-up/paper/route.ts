@@ -1,10 +1,10 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { followUpPaperAsk } from "@/lib/follow-up/schema/views"
-import { printFollowUpList, printItemPaper } from "@/lib/follow-up/store/papers"
+import { followUpPaperAsk } from "@/lib/follow-up/follow-up/schema/views"
+import { printFollowUpList, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 
-const printList = runAside("lib/follow-up/store/papers", { printFollowUpList })
+const printList = runAside("lib/follow-up/follow-up/store/papers", { printFollowUpList })
 
 /** The ledger, the rates, a digest, a circular, an item's notice or slip, or a file of evidence. */
 export const GET = route({ writes: true }, async (request: Request) => {

@@ -8,9 +8,9 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { mayReadPresence } from "@/lib/presence/policy"
-import { smallMeetingFor } from "@/lib/small-meetings/queries/meeting"
-import { noticeDeskOf, type Unreached } from "@/lib/small-meetings/queries/notice"
+import { mayReadPresence } from "@/lib/core/presence/policy"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { noticeDeskOf, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
 import { CheckNoticeButtons, SendNoticeButton } from "./notice-buttons"
 
 const TONES = { unsent: "amber", changed: "amber", checking: "blue", sent: "pine" } as const

@@ -1,11 +1,11 @@
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
-import { mayTakeFiles } from "@/lib/events/policy"
-import { stateOfMeeting } from "@/lib/meeting-state/queries"
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { requireActor } from "@/lib/platform/auth"
-import { mayHoldMeetings } from "@/lib/small-meetings/policy"
-import { hasGoneOut, smallMeetingFor } from "@/lib/small-meetings/queries/meeting"
+import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
+import { hasGoneOut, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { CallOffButton } from "./notice-buttons"
 
 /** What can be done with a small meeting as a whole. Nothing for a meeting of a large event. */

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
-import { AS_NEW, LEFT_OUT } from "@/lib/small-meetings/schema"
-import type { NameQuestion } from "@/lib/small-meetings/schema/people"
+import { AS_NEW, LEFT_OUT } from "@/lib/workflows/small-meetings/schema"
+import type { NameQuestion } from "@/lib/workflows/small-meetings/schema/people"
 
 type Props = {
   questions: readonly NameQuestion[]

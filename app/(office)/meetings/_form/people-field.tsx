@@ -1,14 +1,14 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { PersonSearch } from "@/components/bookings/people-field"
+import { PersonSearch } from "@/components/schedule/bookings/people-field"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
-import type { FormChoices } from "@/lib/small-meetings/queries/choices"
-import type { MeetingPreview } from "@/lib/small-meetings/queries/preview"
-import { type MeetingForm, NO_CHAIR } from "@/lib/small-meetings/schema"
+import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
+import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
+import { type MeetingForm, NO_CHAIR } from "@/lib/workflows/small-meetings/schema"
 import { NameQuestions } from "./name-questions"
 import type { ChangeForm } from "./use-kept-form"
 

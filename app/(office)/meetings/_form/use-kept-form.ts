@@ -3,7 +3,7 @@
 import { useEffect, useState } from "react"
 import { z } from "zod"
 import { forgetTypedWork } from "@/components/ui/typed-work"
-import { type MeetingForm, typedForm } from "@/lib/small-meetings/schema"
+import { type MeetingForm, typedForm } from "@/lib/workflows/small-meetings/schema"
 
 export type ChangeForm = (change: Partial<MeetingForm>) => void
 

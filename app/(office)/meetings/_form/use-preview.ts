@@ -2,8 +2,8 @@
 
 import { useEffect, useEffectEvent, useState } from "react"
 import type { Refusal } from "@/lib/kernel/outcome"
-import type { MeetingPreview } from "@/lib/small-meetings/queries/preview"
-import type { PreviewAsk } from "@/lib/small-meetings/schema"
+import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
+import type { PreviewAsk } from "@/lib/workflows/small-meetings/schema"
 import { previewMeetingAction } from "../actions"
 
 const PAUSE_MS = 250

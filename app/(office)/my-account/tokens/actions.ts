@@ -2,8 +2,8 @@
 
 import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
-import { createTokenAsk, revokeTokenAsk } from "@/lib/tokens/schema"
-import { createToken, revokeToken } from "@/lib/tokens/store/tokens"
+import { createTokenAsk, revokeTokenAsk } from "@/lib/integration/tokens/schema"
+import { createToken, revokeToken } from "@/lib/integration/tokens/store/tokens"
 
 export const createTokenAction = timedAction(
   "token.create",

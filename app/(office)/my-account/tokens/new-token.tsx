@@ -7,7 +7,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import { MOST_TOKEN_DAYS, TOKEN_AREAS } from "@/lib/tokens/schema"
+import { MOST_TOKEN_DAYS, TOKEN_AREAS } from "@/lib/integration/tokens/schema"
 import { createTokenAction } from "./actions"
 
 /** The form for a new token, and then the token itself, which cannot be shown again. */

@@ -1,12 +1,12 @@
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
 import { messageOfData } from "@/lib/kernel/sentence"
-import type { NeighbourDto } from "@/lib/neighbours/queries/neighbours"
-import { NEIGHBOUR_LIMITS } from "@/lib/neighbours/schema/asks"
+import type { NeighbourDto } from "@/lib/integration/neighbours/queries/neighbours"
+import { NEIGHBOUR_LIMITS } from "@/lib/integration/neighbours/schema/asks"
 import {
   importBusyFileAction,
   matchNeighbourNameAction,

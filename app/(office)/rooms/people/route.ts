@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { findPeople } from "@/lib/bookings/queries/people"
+import { findPeople } from "@/lib/schedule/bookings/queries/people"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

@@ -6,9 +6,9 @@ import { Fragment, type ReactNode } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
-import type { DeskChoices } from "@/lib/suggestions/queries/pages"
-import { DESK_STEPS, type DeskLine, type DeskStep } from "@/lib/suggestions/rules/desk-steps"
-import { ITEM_LIMITS, MOTION_PROPOSALS } from "@/lib/suggestions/schema/item"
+import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
+import { DESK_STEPS, type DeskLine, type DeskStep } from "@/lib/deputies/suggestions/rules/desk-steps"
+import { ITEM_LIMITS, MOTION_PROPOSALS } from "@/lib/deputies/suggestions/schema/item"
 import {
   acceptSuggestionsAction,
   checkSuggestionsAgainAction,

@@ -6,9 +6,9 @@ import { Badge } from "@/components/ui/badge"
 import { CheckField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { DeskChoices } from "@/lib/suggestions/queries/pages"
-import type { DeskLine } from "@/lib/suggestions/rules/desk-steps"
-import { STATE_TONES } from "@/lib/suggestions/rules/words"
+import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
+import type { DeskLine } from "@/lib/deputies/suggestions/rules/desk-steps"
+import { STATE_TONES } from "@/lib/deputies/suggestions/rules/words"
 import { DeskSteps } from "./desk-steps"
 
 /** An item with the words of its cells. */

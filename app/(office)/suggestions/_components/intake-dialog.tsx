@@ -7,7 +7,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
-import { type Intake, LEGAL_SIGNERS } from "@/lib/suggestions/schema/intake"
+import { type Intake, LEGAL_SIGNERS } from "@/lib/deputies/suggestions/schema/intake"
 import { saveIntakeAction } from "../actions"
 
 type Source = { value: string; name: string; year: number | null }

@@ -7,7 +7,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import type { UnitProposal } from "@/lib/suggestions/queries/similar"
+import type { UnitProposal } from "@/lib/deputies/suggestions/queries/similar"
 import { planEachUnitAction, proposeUnitsAction } from "../actions"
 import { NameList } from "./unit-fields"
 

@@ -1,5 +1,5 @@
 import { useTranslations } from "next-intl"
-import type { SimilarLine } from "@/lib/suggestions/queries/similar"
+import type { SimilarLine } from "@/lib/deputies/suggestions/queries/similar"
 
 /** Similar items. Each opens in a window of its own, so that what is being typed stays. */
 export function SimilarLines({ lines }: { lines: readonly SimilarLine[] | null }) {

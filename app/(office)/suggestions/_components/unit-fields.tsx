@@ -5,8 +5,8 @@ import { useId, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
-import { HANDLING_MODES, type UnitChoice } from "@/lib/suggestions/schema/asks"
-import { ITEM_LIMITS } from "@/lib/suggestions/schema/item"
+import { HANDLING_MODES, type UnitChoice } from "@/lib/deputies/suggestions/schema/asks"
+import { ITEM_LIMITS } from "@/lib/deputies/suggestions/schema/item"
 
 export const NameList = ({ id, names }: { id: string; names: readonly string[] }) => (
   <datalist id={id}>

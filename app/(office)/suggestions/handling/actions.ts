@@ -4,7 +4,7 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { encodedLedgerPreview } from "@/lib/replies/queries/import"
+import { encodedLedgerPreview } from "@/lib/deputies/replies/queries/import"
 import {
   carryAsk,
   decisionAsk,
@@ -15,14 +15,14 @@ import {
   requestAsk,
   rowAsk,
   yearAsk,
-} from "@/lib/replies/schema/asks"
-import { importLedger } from "@/lib/replies/store/import"
-import { closeAccepted, setKeyLeader } from "@/lib/replies/store/key"
-import { carryPromise, removeReport, reportOnPromise } from "@/lib/replies/store/promises"
-import { rate, removeRating } from "@/lib/replies/store/ratings"
-import { removeReply, saveReply } from "@/lib/replies/store/replies"
-import { askOfDesk, decideRequest, removeRequest } from "@/lib/replies/store/requests"
-import { importChoices } from "@/lib/sheets/import"
+} from "@/lib/deputies/replies/schema/asks"
+import { importLedger } from "@/lib/deputies/replies/store/import"
+import { closeAccepted, setKeyLeader } from "@/lib/deputies/replies/store/key"
+import { carryPromise, removeReport, reportOnPromise } from "@/lib/deputies/replies/store/promises"
+import { rate, removeRating } from "@/lib/deputies/replies/store/ratings"
+import { removeReply, saveReply } from "@/lib/deputies/replies/store/replies"
+import { askOfDesk, decideRequest, removeRequest } from "@/lib/deputies/replies/store/requests"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const enterReplyAction = timedAction("replies.reply", replyAsk, saveReply, refresh)
 export const removeReplyAction = timedAction("replies.remove", rowAsk, removeReply, refresh)
@@ -38,8 +38,8 @@ export const setKeyLeaderAction = timedAction("replies.key", keyAsk, setKeyLeade
 export const closeAcceptedRepliesAction = timedAction("replies.close", yearAsk, closeAccepted, refresh)
 
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
-const preview = runAside("lib/replies/queries/import", { encodedLedgerPreview })
-const confirm = runAside("lib/replies/store/import", { importLedger }, { writes: true })
+const preview = runAside("lib/deputies/replies/queries/import", { encodedLedgerPreview })
+const confirm = runAside("lib/deputies/replies/store/import", { importLedger }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

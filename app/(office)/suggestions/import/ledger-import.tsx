@@ -1,16 +1,16 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { ImportWizard } from "@/components/import-wizard/import-wizard"
-import type { Choosing, WizardField } from "@/components/import-wizard/types"
+import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
+import type { Choosing, WizardField } from "@/components/core/import-wizard/types"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { decodeOutcome } from "@/lib/kernel/encoded"
-import type { LedgerPreview } from "@/lib/replies/queries/import"
-import { RATINGS } from "@/lib/replies/schema/kinds"
-import type { LedgerImported } from "@/lib/replies/store/import"
+import type { LedgerPreview } from "@/lib/deputies/replies/queries/import"
+import { RATINGS } from "@/lib/deputies/replies/schema/kinds"
+import type { LedgerImported } from "@/lib/deputies/replies/store/import"
 import { importSuggestionLedgerAction, previewSuggestionLedgerAction } from "../handling/actions"
 
 /** As many unknown units as can be matched in one go. */

@@ -1,10 +1,10 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { suggestionPaperAsk } from "@/lib/suggestions/schema/asks"
-import { printSuggestionPaper } from "@/lib/suggestions/store/papers"
+import { suggestionPaperAsk } from "@/lib/deputies/suggestions/schema/asks"
+import { printSuggestionPaper } from "@/lib/deputies/suggestions/store/papers"
 
-const print = runAside("lib/suggestions/store/papers", { printSuggestionPaper })
+const print = runAside("lib/deputies/suggestions/store/papers", { printSuggestionPaper })
 
 /** The committee's report, the catalogue, or the sheets of items. */
 export const GET = route({ writes: true }, async (request: Request) => {

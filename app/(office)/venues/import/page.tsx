@@ -2,9 +2,9 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { RoomsImport } from "@/components/venues/rooms-import"
+import { RoomsImport } from "@/components/core/venues/rooms-import"
 import { requireActor } from "@/lib/platform/auth"
-import { canEditVenues } from "@/lib/venues/queries/access"
+import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { importRoomsAction, previewRoomsAction } from "../actions"
 
 export async function generateMetadata() {

@@ -9,7 +9,7 @@ import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { useAction } from "@/components/ui/use-action"
-import { YEAR_LIMITS } from "@/lib/year/schema"
+import { YEAR_LIMITS } from "@/lib/workflows/year/schema"
 import { followYearLineAction, makeYearLineAction } from "../actions"
 
 type Common = { lineId: string; title: string }

@@ -5,9 +5,9 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import { dayIn, partsOf, periodAround } from "@/lib/year/rules/periods"
-import { periodWords } from "@/lib/year/rules/words"
-import { LINE_KINDS, type Line, SPANS, type Span, YEAR_LIMITS } from "@/lib/year/schema"
+import { dayIn, partsOf, periodAround } from "@/lib/workflows/year/rules/periods"
+import { periodWords } from "@/lib/workflows/year/rules/words"
+import { LINE_KINDS, type Line, SPANS, type Span, YEAR_LIMITS } from "@/lib/workflows/year/schema"
 import { saveYearLineAction } from "../actions"
 
 type Named = readonly { id: string; name: string }[]

@@ -1,9 +1,9 @@
 import { Link } from "@/components/ui/link"
-import type { WarnedLine } from "@/lib/year/queries/warned"
-import { datesInMonth, STATE_MARKS } from "@/lib/year/rules/papers"
-import { type Branch, periodOfLine } from "@/lib/year/rules/periods"
-import { periodWords, titleOf, type YearWords } from "@/lib/year/rules/words"
-import { LINE_STATES, type LineState } from "@/lib/year/schema"
+import type { WarnedLine } from "@/lib/workflows/year/queries/warned"
+import { datesInMonth, STATE_MARKS } from "@/lib/workflows/year/rules/papers"
+import { type Branch, periodOfLine } from "@/lib/workflows/year/rules/periods"
+import { periodWords, titleOf, type YearWords } from "@/lib/workflows/year/rules/words"
+import { LINE_STATES, type LineState } from "@/lib/workflows/year/schema"
 import { addressOf } from "./address"
 
 const COLOURS: Record<LineState, string> = {

@@ -3,9 +3,9 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { PlannedBody } from "@/lib/year/rules/propose"
-import type { YearWords } from "@/lib/year/rules/words"
-import { MONTHS_APART } from "@/lib/year/schema"
+import type { PlannedBody } from "@/lib/workflows/year/rules/propose"
+import type { YearWords } from "@/lib/workflows/year/rules/words"
+import { MONTHS_APART } from "@/lib/workflows/year/schema"
 import { saveRhythmAction } from "../actions"
 
 /** How often each body meets. A congress has its yearly session. */

@@ -1,6 +1,6 @@
-import { signInByProvider } from "@/lib/accounts/store/provider-sign-in"
-import { signOut } from "@/lib/accounts/store/sessions"
-import { signIn } from "@/lib/accounts/store/sign-in"
+import { signInByProvider } from "@/lib/core/accounts/store/provider-sign-in"
+import { signOut } from "@/lib/core/accounts/store/sessions"
+import { signIn } from "@/lib/core/accounts/store/sign-in"
 import { authHandler } from "@/lib/platform/auth-handler"
 import { route } from "@/lib/platform/route"
 

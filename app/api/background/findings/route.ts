@@ -1,7 +1,7 @@
-import type { FindingLine } from "@/components/findings/finding-list"
+import type { FindingLine } from "@/components/core/findings/finding-list"
 import { currentLocale } from "@/lib/platform/i18n"
-import { findingsOfPages } from "@/lib/readiness/queries/page-findings"
-import { findingWords } from "@/lib/readiness/queries/words"
+import { findingsOfPages } from "@/lib/workflows/readiness/queries/page-findings"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { backgroundRoute } from "../answer"
 
 /** The findings below the schedule of `?event=`: what a moved meeting may have upset on other pages. */

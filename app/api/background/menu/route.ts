@@ -1,8 +1,8 @@
 import type { NavMarks } from "@/components/shell/marks"
-import { eventFor } from "@/lib/events/queries/access"
-import { waitingFor } from "@/lib/inbox/queries/waiting"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { clock } from "@/lib/platform/clock"
-import { eventCounts } from "@/lib/readiness/queries/nav-marks"
+import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { backgroundRoute } from "../answer"
 
 /** The numbers in the office's menu, or with `?event=` in that event's. "today" counts all that waits, in whichever event. */

@@ -1,6 +1,6 @@
-import { linkTokenHash } from "@/lib/accounts/rules/link-token"
+import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { SENDING_CHANNELS } from "@/lib/kernel/channels"
-import { takeReport } from "@/lib/notices/store/settle"
+import { takeReport } from "@/lib/core/notices/store/settle"
 import { reportToken } from "@/lib/platform/channels/open"
 import { postedReports } from "@/lib/platform/channels/sms"
 import { clock } from "@/lib/platform/clock"

@@ -1,5 +1,5 @@
-import { pairAsk } from "@/lib/attendance/schema/asks"
-import { pairDevice } from "@/lib/attendance/store/devices"
+import { pairAsk } from "@/lib/day/attendance/schema/asks"
+import { pairDevice } from "@/lib/day/attendance/store/devices"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"
 import { jsonAnswer } from "@/lib/platform/json-answer"

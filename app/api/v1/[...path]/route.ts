@@ -1,5 +1,5 @@
-import { LARGEST_BODY } from "@/lib/api/schema/common"
-import { refuseAtDoor, serveApi } from "@/lib/api/store/serve"
+import { LARGEST_BODY } from "@/lib/workflows/api/schema/common"
+import { refuseAtDoor, serveApi } from "@/lib/workflows/api/store/serve"
 import { route } from "@/lib/platform/route"
 
 export const dynamic = "force-dynamic"

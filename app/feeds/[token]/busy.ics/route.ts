@@ -1,4 +1,4 @@
-import { readShareLink } from "@/lib/neighbours/store/neighbours"
+import { readShareLink } from "@/lib/integration/neighbours/store/neighbours"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
 

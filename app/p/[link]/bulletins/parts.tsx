@@ -1,6 +1,6 @@
-import { Choice, Fold, Line, Send } from "@/components/itinerary/form-parts"
-import type { OwnWords } from "@/components/itinerary/own-words"
-import { PostForm } from "@/components/itinerary/post-form"
+import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
+import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
 import { listed } from "@/lib/kernel/listed"
 import {
@@ -8,9 +8,9 @@ import {
   type Delegation,
   type StoredBulletin,
   speakersOfBulletin,
-} from "@/lib/minutes/queries/bulletins"
-import { LONGEST_NOTE } from "@/lib/minutes/schema/bulletin"
-import { MINUTES_LIMITS } from "@/lib/minutes/schema/text"
+} from "@/lib/follow-up/minutes/queries/bulletins"
+import { LONGEST_NOTE } from "@/lib/follow-up/minutes/schema/bulletin"
+import { MINUTES_LIMITS } from "@/lib/follow-up/minutes/schema/text"
 import { wordsFor } from "@/lib/platform/messages"
 
 type Common = { link: string; words: OwnWords; desk: BulletinDesk }

@@ -1,7 +1,7 @@
 import type { Metadata } from "next"
-import { auditWords } from "@/lib/audit/queries/words"
+import { auditWords } from "@/lib/core/audit/queries/words"
 import { wordsFor } from "@/lib/platform/messages"
-import { heldForDelegate } from "@/lib/privacy/queries/held"
+import { heldForDelegate } from "@/lib/workflows/privacy/queries/held"
 import { requireDelegate } from "../who"
 import { ownWords } from "../words"
 

@@ -1,12 +1,12 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { shiftsOf } from "@/lib/duty/queries"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { shiftsOf } from "@/lib/day/duty/queries"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import type { IcsEntry } from "@/lib/platform/ics"
 import { writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { eventOfHelper } from "@/lib/tasks/queries/staff"
+import { eventOfHelper } from "@/lib/session/tasks/queries/staff"
 /** Somebody's shifts as a calendar. One that is swapped away leaves it. */
 export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
   const delegate = await delegateByToken((await params).link, { polled: true })

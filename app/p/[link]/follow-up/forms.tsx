@@ -1,10 +1,10 @@
 import type { ReactNode } from "react"
-import { Fold, Line, Send } from "@/components/itinerary/form-parts"
-import type { Wording } from "@/lib/follow-up/rules/words"
-import { ITEM_LIMITS } from "@/lib/follow-up/schema/asks"
-import { MOVE_KINDS, type MoveKind, type ShownStep, type WholeItem } from "@/lib/follow-up/schema/item"
+import { Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import type { Wording } from "@/lib/follow-up/follow-up/rules/words"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { MOVE_KINDS, type MoveKind, type ShownStep, type WholeItem } from "@/lib/follow-up/follow-up/schema/item"
 import { newId } from "@/lib/platform/new-id"
-import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
+import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
 type Typed = Readonly<Record<string, string>>
 /** `typed`: the fields of the form that was refused. */

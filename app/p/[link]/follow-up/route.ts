@@ -1,5 +1,5 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { holderOfDelegate } from "@/lib/follow-up/queries/own"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { holderOfDelegate } from "@/lib/follow-up/follow-up/queries/own"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"

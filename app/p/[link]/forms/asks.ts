@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
-import { answerFields, leaveFields } from "@/lib/presence/schema"
+import { idInput } from "@/lib/core/events/schema"
+import { answerFields, leaveFields } from "@/lib/core/presence/schema"
 
 const version = z.coerce.number().int().min(0).max(100_000)
 

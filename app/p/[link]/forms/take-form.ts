@@ -1,6 +1,6 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { TASK_FILE_LIMITS } from "@/lib/tasks/schema/choices"
+import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { gonePage } from "../document"
 import { ownWords } from "../words"
 import { FORMS, PAGE_OF_FORM } from "./forms"

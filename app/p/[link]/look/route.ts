@@ -1,6 +1,6 @@
 import { NextResponse } from "next/server"
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { chooseDelegateLanguage } from "@/lib/accounts/store/language"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { chooseDelegateLanguage } from "@/lib/core/accounts/store/language"
 import { isLocale } from "@/lib/kernel/locale"
 import { secureCookies } from "@/lib/platform/base-url"
 import { LOCALE_COOKIE } from "@/lib/platform/locale-cookie"

@@ -1,5 +1,5 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { ownPart } from "@/lib/itineraries/queries/own"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 

@@ -1,6 +1,6 @@
-import type { OwnWords } from "@/components/itinerary/own-words"
-import { PostForm } from "@/components/itinerary/post-form"
-import { type OwnNote, type OwnPaper, searchPapers } from "@/lib/materials/queries/reading"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
+import { PostForm } from "@/components/session/itinerary/post-form"
+import { type OwnNote, type OwnPaper, searchPapers } from "@/lib/day/materials/queries/reading"
 import { wordsFor } from "@/lib/platform/messages"
 
 type Reading = { link: string; words: OwnWords }

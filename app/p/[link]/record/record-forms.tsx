@@ -1,9 +1,9 @@
 import type { ReactNode } from "react"
-import { Choice, Send } from "@/components/itinerary/form-parts"
+import { Choice, Send } from "@/components/session/itinerary/form-parts"
 import { optionsFor } from "@/components/ui/field-group"
-import type { DeputyRecord } from "@/lib/deputy-record/queries/records"
-import { lineText, type RecordWords } from "@/lib/deputy-record/rules/words"
-import { ENTRY_KINDS, RECORD_LIMITS } from "@/lib/deputy-record/schema/record"
+import type { DeputyRecord } from "@/lib/deputies/deputy-record/queries/records"
+import { lineText, type RecordWords } from "@/lib/deputies/deputy-record/rules/words"
+import { ENTRY_KINDS, RECORD_LIMITS } from "@/lib/deputies/deputy-record/schema/record"
 
 export type Typed = Readonly<Record<string, string | undefined>>
 /** `wrong`: the fields for which the form was refused. */

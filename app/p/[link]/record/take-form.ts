@@ -1,5 +1,5 @@
-import { askCorrectionAsk, recordView, reportEntryAsk, takeBackAsk } from "@/lib/deputy-record/schema/asks"
-import { askCorrection, type LinkedDeputy, reportEntry, takeBack } from "@/lib/deputy-record/store/own"
+import { askCorrectionAsk, recordView, reportEntryAsk, takeBackAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import { askCorrection, type LinkedDeputy, reportEntry, takeBack } from "@/lib/deputies/deputy-record/store/own"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { clock } from "@/lib/platform/clock"

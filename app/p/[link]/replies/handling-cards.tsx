@@ -1,6 +1,6 @@
-import { isOverdue, owesReply, stateOf } from "@/lib/replies/rules/state"
-import { itemText } from "@/lib/replies/rules/words"
-import type { Handling } from "@/lib/replies/schema/handling"
+import { isOverdue, owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
+import { itemText } from "@/lib/deputies/replies/rules/words"
+import type { Handling } from "@/lib/deputies/replies/schema/handling"
 import { CARD, type LinkWords } from "./link-parts"
 
 type Props = {

@@ -1,4 +1,4 @@
-import { Fold } from "@/components/itinerary/form-parts"
+import { Fold } from "@/components/session/itinerary/form-parts"
 import { FactList } from "@/components/ui/fact-list"
 import { Callout } from "@/components/ui/panel"
 import { colonOf } from "@/lib/kernel/listed"
@@ -6,10 +6,10 @@ import type { Refusal } from "@/lib/kernel/outcome"
 import { stampOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { itemForAuthor } from "@/lib/suggestions/queries/own"
-import { ownSteps } from "@/lib/suggestions/rules/own-steps"
-import { fallsShort } from "@/lib/suggestions/rules/signers"
-import { shownParts, textMark } from "@/lib/suggestions/rules/text"
+import { itemForAuthor } from "@/lib/deputies/suggestions/queries/own"
+import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
+import { fallsShort } from "@/lib/deputies/suggestions/rules/signers"
+import { shownParts, textMark } from "@/lib/deputies/suggestions/rules/text"
 import {
   countWords,
   numberWords,
@@ -18,9 +18,9 @@ import {
   titleWords,
   unitWords,
   type Words,
-} from "@/lib/suggestions/rules/words"
-import type { OwnStep } from "@/lib/suggestions/schema/asks"
-import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/suggestions/schema/item"
+} from "@/lib/deputies/suggestions/rules/words"
+import type { OwnStep } from "@/lib/deputies/suggestions/schema/asks"
+import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { htmlPage } from "../document"
 import { itemReplies } from "../replies/item-replies"
 import { CARD, Done, FIELD, Frame, MAIN_BUTTON, PLAIN_BUTTON, Problem, pageWords, refusalText, Section } from "./parts"

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react"
-import { replyGists } from "@/lib/replies/queries/gists"
-import { similarForAuthor } from "@/lib/suggestions/queries/similar"
-import { unitWords, type Words } from "@/lib/suggestions/rules/words"
-import type { ItemText } from "@/lib/suggestions/schema/item"
+import { replyGists } from "@/lib/deputies/replies/queries/gists"
+import { similarForAuthor } from "@/lib/deputies/suggestions/queries/similar"
+import { unitWords, type Words } from "@/lib/deputies/suggestions/rules/words"
+import type { ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { ItemCard } from "./parts"
 import type { SuggestionsReader } from "./reader"
 

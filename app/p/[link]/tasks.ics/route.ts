@@ -1,10 +1,10 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { taskDesk } from "@/lib/tasks/queries/tasks"
-import { worksOn } from "@/lib/tasks/rules/task"
+import { taskDesk } from "@/lib/session/tasks/queries/tasks"
+import { worksOn } from "@/lib/session/tasks/rules/task"
 
 /** A task stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15

@@ -1,6 +1,6 @@
 import { gonePage } from "@/app/p/[link]/document"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { followStandingLink } from "@/lib/directory/store/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { followStandingLink } from "@/lib/core/directory/store/standing-links"
 import { route } from "@/lib/platform/route"
 
 /** Leads from a standing link to its holder's page in one event. */

@@ -1,7 +1,7 @@
 import { feedAnswer } from "@/app/feeds/feed-answer"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { personFeed } from "@/lib/itineraries/queries/feeds/person"
-import { unitFeed } from "@/lib/itineraries/queries/feeds/unit"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
+import { unitFeed } from "@/lib/session/itineraries/queries/feeds/unit"
 import { route } from "@/lib/platform/route"
 
 /** The one calendar of a standing link, over all events to which it leads. */

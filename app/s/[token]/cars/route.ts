@@ -1,7 +1,7 @@
 import { CARS_DOOR, type CarsReader, carsPage, takeCarsForm } from "@/app/p/[link]/cars/cars-page"
 import { gonePage } from "@/app/p/[link]/document"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { OFFICE_ID } from "@/lib/events/schema"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string }> }

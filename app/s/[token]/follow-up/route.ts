@@ -1,8 +1,8 @@
 import { gonePage } from "@/app/p/[link]/document"
 import { answerGet, answerPost, ITEMS_DOOR } from "@/app/p/[link]/follow-up/answers"
 import type { ItemsReader } from "@/app/p/[link]/follow-up/list-page"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { holderOfLink } from "@/lib/follow-up/queries/own"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { holderOfLink } from "@/lib/follow-up/follow-up/queries/own"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string }> }

@@ -1,6 +1,6 @@
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { unitOfLink } from "@/lib/replies/queries/access"
-import type { UnitActor } from "@/lib/replies/schema/handling"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { unitOfLink } from "@/lib/deputies/replies/queries/access"
+import type { UnitActor } from "@/lib/deputies/replies/schema/handling"
 
 /** The unit whose page it is, and the address of its link. */
 export type UnitReader = { readonly unit: UnitActor; readonly home: string }

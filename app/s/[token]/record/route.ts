@@ -1,8 +1,8 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
 import { type RecordReader, recordPage } from "@/app/p/[link]/record/record-page"
 import { RECORD_DOOR, takeRecordForm } from "@/app/p/[link]/record/take-form"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
-import { OFFICE_ID } from "@/lib/events/schema"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string }> }

@@ -1,9 +1,9 @@
 import { gonePage } from "@/app/p/[link]/document"
 import { REPLIES_DOOR } from "@/app/p/[link]/replies/link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "@/app/p/[link]/replies/replies-page"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { route } from "@/lib/platform/route"
-import { signerOfLink } from "@/lib/replies/queries/access"
+import { signerOfLink } from "@/lib/deputies/replies/queries/access"
 
 type Context = { params: Promise<{ token: string }> }
 

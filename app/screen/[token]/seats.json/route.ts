@@ -2,7 +2,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { baseUrl } from "@/lib/platform/base-url"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
-import { cardLookAsk } from "@/lib/screens/schema"
+import { cardLookAsk } from "@/lib/integration/screens/schema"
 import { listedCards, readCardsAsk } from "../cards"
 
 /** All seats with the addresses of their pictures, for the base station of a room's name cards. */

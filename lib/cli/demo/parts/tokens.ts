@@ -1,5 +1,5 @@
-import { createTokenAsk } from "@/lib/tokens/schema"
-import { createToken } from "@/lib/tokens/store/tokens"
+import { createTokenAsk } from "@/lib/integration/tokens/schema"
+import { createToken } from "@/lib/integration/tokens/store/tokens"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
 

@@ -1,6 +1,6 @@
 import { db } from "@/lib/platform/db"
-import { issueAsk, saveElectionAsk } from "@/lib/votes/schema/election"
-import { announceElection, approveElection, issueBallots, saveElection, typeSheet } from "@/lib/votes/store/election"
+import { issueAsk, saveElectionAsk } from "@/lib/day/votes/schema/election"
+import { announceElection, approveElection, issueBallots, saveElection, typeSheet } from "@/lib/day/votes/store/election"
 import { minutesAfter } from "../days"
 import { must } from "../must"
 import { type DemoOffice, listedIn } from "../office"

@@ -1,5 +1,5 @@
-import { draftLetterAsk, letterContent } from "@/lib/letters/schema"
-import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/letters/store/letters"
+import { draftLetterAsk, letterContent } from "@/lib/session/letters/schema"
+import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { db } from "@/lib/platform/db"
 import { must } from "../must"
 import type { DemoOffice } from "../office"

@@ -1,7 +1,7 @@
-import { decidePresence } from "@/lib/notices/store/decide"
+import { decidePresence } from "@/lib/core/notices/store/decide"
 import { db } from "@/lib/platform/db"
-import { repliesAsk } from "@/lib/units/schema"
-import { takeReplies } from "@/lib/units/store/replies"
+import { repliesAsk } from "@/lib/session/unit-receipts/schema"
+import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { must } from "../must"
 import type { DemoOffice, Listed } from "../office"
 

@@ -1,8 +1,8 @@
 import type { z } from "zod"
 import { db } from "@/lib/platform/db"
-import { holdAsk } from "@/lib/small-meetings/schema"
-import { approveMeetingNotice, sendMeetingNotice } from "@/lib/small-meetings/store/announce"
-import { type HeldMeeting, holdMeeting } from "@/lib/small-meetings/store/hold"
+import { holdAsk } from "@/lib/workflows/small-meetings/schema"
+import { approveMeetingNotice, sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { type HeldMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
 

@@ -1,5 +1,5 @@
 import { db } from "@/lib/platform/db"
-import { finishTask } from "@/lib/tasks/store/work"
+import { finishTask } from "@/lib/session/tasks/store/work"
 import { minutesAfter } from "../days"
 import { must } from "../must"
 import type { DemoOffice } from "../office"

@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { Seat } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatHallInput, SeatReason } from "../../schema"
 import { rostrumSeats } from "../rostrum-seats"
 import { type StagePerson, stagePeople } from "../stage-people"

@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 
 /** One side of a table: its seats from the right hand to the left hand of the people sitting there. */
 type Side = { angle: number; seats: { seat: Seat; along: number }[] }

@@ -1,5 +1,5 @@
-import { isHead } from "@/lib/people/rules/heads"
-import type { Participant } from "@/lib/people/schema"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import type { LineHead } from "../../schema/change"
 import { strokeRanks } from "../name-order"
 import { memberShift, movedOn, turnOf } from "../rotation/turn"

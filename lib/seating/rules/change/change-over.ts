@@ -1,5 +1,5 @@
-import { inWalkingOrder } from "@/lib/venues/rules/walking-order"
-import type { HallGeometry } from "@/lib/venues/schema"
+import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatTaken } from "../../schema"
 
 /**

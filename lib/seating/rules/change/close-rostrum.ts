@@ -1,4 +1,4 @@
-import type { Seat } from "@/lib/venues/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import { fillHoles } from "./close-up"
 import type { Line, Placed, RostrumRow } from "./line"
 

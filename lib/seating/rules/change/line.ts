@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { Seat } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { LineHead } from "../../schema/change"
 import type { Run } from "./best-runs"
 import type { SlotMap } from "./slots"

@@ -1,6 +1,6 @@
-import { isRoundHall } from "@/lib/venues/rules/round-hall"
-import { inWalkingOrder } from "@/lib/venues/rules/walking-order"
-import type { HallGeometry } from "@/lib/venues/schema"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
+import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import {
   type AreaChange,

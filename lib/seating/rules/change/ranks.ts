@@ -1,4 +1,4 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatChange } from "../../schema/change"
 
 /**

@@ -1,4 +1,4 @@
-import type { Seat } from "@/lib/venues/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { Line, LineGround } from "./line"
 
 /** The line of one rostrum row; null when it has nobody with a rank. */

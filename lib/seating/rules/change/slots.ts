@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { FillingOrder } from "../../schema/orders"
 import { type GridSeat, sectionGrids } from "../grid"
 import { fillingSequence, middleOf } from "../orders/filling"

@@ -1,4 +1,4 @@
-import type { Seat } from "@/lib/venues/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatHallInput } from "../../schema"
 import { strokeRanks } from "../name-order"
 import { stagePeople } from "../stage-people"

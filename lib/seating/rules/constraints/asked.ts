@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { Constraint } from "../../schema/constraint"
 import { hallIndex } from "./hall-index"
 import { type SeatRule, seatRulesOf } from "./seat-rules"

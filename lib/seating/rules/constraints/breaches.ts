@@ -1,5 +1,5 @@
-import { isHead } from "@/lib/people/rules/heads"
-import type { Seat } from "@/lib/venues/schema"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Seat } from "@/lib/core/venues/schema"
 import { partsOf } from "./hall-index"
 import { countsInBlock, inBlock, type Sitter, type Sitting } from "./placed"
 

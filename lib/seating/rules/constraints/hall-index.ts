@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { OVERLAP } from "../grid"
 
 /** A hall with its seats as indexes into `geometry.seats`, so that rules can count instead of search. */

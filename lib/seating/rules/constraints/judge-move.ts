@@ -1,4 +1,4 @@
-import { isHead } from "@/lib/people/rules/heads"
+import { isHead } from "@/lib/core/people/rules/heads"
 import type { SeatMove } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
 import { type Breach, closeTo, headsBehind, isLone, KEPT, notTogether, splitBlock } from "./breaches"

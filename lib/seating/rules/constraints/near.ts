@@ -1,4 +1,4 @@
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { NEAR_TARGETS } from "../../schema/constraint"
 import type { HallIndex } from "./hall-index"
 

@@ -1,5 +1,5 @@
-import { isHead } from "@/lib/people/rules/heads"
-import type { Participant } from "@/lib/people/schema"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatHallInput, SeatingNote, SeatReserve } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
 import { hasTarget } from "./near"

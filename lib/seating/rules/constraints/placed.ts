@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { Seat } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import { type HallIndex, hallIndex } from "./hall-index"
 import { type Company, type CompanyAsk, companyOf } from "./who-where"

@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { blockOf } from "./breaches"
 import type { SeatRule } from "./seat-rules"
 

@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingPerson } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
 import type { RequirementsDto } from "../../schema/requirements"

@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatTaken } from "../../schema"
 import type { StagePeople } from "../stage-people"
 import type { SeatRule } from "./seat-rules"

@@ -1,4 +1,4 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatHallInput, SeatTaken } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
 import { type HallIndex, hallIndex } from "../constraints/hall-index"

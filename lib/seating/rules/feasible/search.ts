@@ -1,5 +1,5 @@
-import { isHead } from "@/lib/people/rules/heads"
-import type { Participant } from "@/lib/people/schema"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatTaken } from "../../schema"
 import { headsBehind, notTogether, splitBlock, tooClose } from "../constraints/breaches"
 import { judgePlaced } from "../constraints/judge"

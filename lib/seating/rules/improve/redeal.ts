@@ -1,4 +1,4 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatGiven } from "../../schema"
 import { blockOf } from "../constraints/breaches"
 import { type Board, maySit } from "./board"

@@ -1,5 +1,5 @@
-import { isHead } from "@/lib/people/rules/heads"
-import type { Participant } from "@/lib/people/schema"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import type { Constraint } from "../../schema/constraint"
 import { isLone, notTogether, tooClose } from "../constraints/breaches"
 import { membersOf, type Placed } from "../constraints/placed"

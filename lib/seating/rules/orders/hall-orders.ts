@@ -1,4 +1,4 @@
-import { hallGeometry } from "@/lib/venues/rules/geometry"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import {
   FILLING_ORDERS,
   type FillingOrder,

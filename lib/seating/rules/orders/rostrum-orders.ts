@@ -1,5 +1,5 @@
-import { EVEN_RULES } from "@/lib/events/schema"
-import type { Participant } from "@/lib/people/schema"
+import { EVEN_RULES } from "@/lib/core/events/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { seatingSettings } from "../../schema"
 import type { OrderFurniture, OrderKey, OrderPlace } from "../../schema/orders"
 import { evenRow, type ParityRule } from "../rostrum"

@@ -1,4 +1,4 @@
-import { kindRules } from "@/lib/meetings/schema/kinds"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { SeatingSettings } from "../../schema"
 import type { OrderKey } from "../../schema/orders"
 import { evenRow, type ParityRule } from "../rostrum"

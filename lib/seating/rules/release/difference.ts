@@ -1,5 +1,5 @@
-import { displayNames } from "@/lib/people/rules/display-names"
-import type { Participant } from "@/lib/people/schema"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatParts } from "../../schema"
 import type { ReleaseSeat, SeatDifference, SeatedList } from "../../schema/release"
 

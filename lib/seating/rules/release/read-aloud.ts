@@ -1,6 +1,6 @@
-import { displayNames } from "@/lib/people/rules/display-names"
-import { atRoundTable, seatName, seatValues } from "@/lib/venues/rules/seat-name"
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import { atRoundTable, seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatParts } from "../../schema"
 import type { SeatedList } from "../../schema/release"
 

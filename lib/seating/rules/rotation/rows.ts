@@ -1,5 +1,5 @@
-import type { Participant } from "@/lib/people/schema"
-import type { HallGeometry, Seat } from "@/lib/venues/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatTaken } from "../../schema"
 import type { SeatPlace } from "../../schema/history"
 

@@ -1,5 +1,5 @@
-import { isDeputyHead, isHead } from "@/lib/people/rules/heads"
-import type { Participant } from "@/lib/people/schema"
+import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatingSettings } from "../../schema"
 
 /** True when the person's seat does not depend on rotation: a head in front, or somebody who needs a certain seat. */

@@ -1,4 +1,4 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatingCustoms, SeatingSettings } from "../../schema"
 import { delegationsOf } from "../delegations"
 import { blockShift, turnOf } from "./turn"

@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingSeat } from "../../schema"
 import type { Diet, TablePerson, TableSettings, TableWish } from "../../schema/table"
 import type { TableProblem } from "../../schema/table-search"

@@ -1,4 +1,4 @@
-import type { DoorSide, HallGeometry, HallTable, Seat } from "@/lib/venues/schema"
+import type { DoorSide, HallGeometry, HallTable, Seat } from "@/lib/core/venues/schema"
 
 /** A table with its seats clockwise as seen from the hall, and the index of the host's seat. */
 export type TableRing = { table: HallTable; seats: readonly Seat[]; host: number }

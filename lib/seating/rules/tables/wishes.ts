@@ -1,4 +1,4 @@
-import type { HallGeometry } from "@/lib/venues/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { Constraint, Where, Who } from "../../schema/constraint"
 import type { TableWish } from "../../schema/table"
 import { seatsIn } from "../constraints/who-where"

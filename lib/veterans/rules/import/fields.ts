@@ -1,5 +1,5 @@
-import { PEOPLE_FIELDS } from "@/lib/people/rules/import/fields"
-import type { FieldSpec } from "@/lib/sheets/sheet"
+import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
+import type { FieldSpec } from "@/lib/kernel/sheets/sheet"
 
 /** The columns that the import of people reads. */
 export const PERSON_COLUMNS = ["listNumber", "name", "sex", "phone", "unit", "post"] as const

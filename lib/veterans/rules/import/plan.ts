@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto"
 import { pick } from "@/lib/kernel/pick"
-import { planDigest } from "@/lib/people/rules/import/digest"
-import { type ImportPlan, type ImportSituation, planImport } from "@/lib/people/rules/import/plan"
-import type { ParsedRow } from "@/lib/people/rules/import/row"
-import { guessSheets } from "@/lib/people/rules/import/sheets"
+import { planDigest } from "@/lib/core/people/rules/import/digest"
+import { type ImportPlan, type ImportSituation, planImport } from "@/lib/core/people/rules/import/plan"
+import type { ParsedRow } from "@/lib/core/people/rules/import/row"
+import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import {
   type CellProblem,
   hasErrors,
@@ -11,10 +11,10 @@ import {
   rowKey,
   type SheetChoice,
   type SheetInfo,
-} from "@/lib/sheets/import"
-import { foundSheets } from "@/lib/sheets/import-sheets"
-import { readRows } from "@/lib/sheets/records"
-import { type Cell, type Table, textOf } from "@/lib/sheets/sheet"
+} from "@/lib/kernel/sheets/import"
+import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
+import { readRows } from "@/lib/kernel/sheets/records"
+import { type Cell, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
 import { areaAfterMove, isOnRoll } from "../roll"

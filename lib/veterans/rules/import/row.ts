@@ -1,5 +1,5 @@
-import type { CellProblem } from "@/lib/sheets/import"
-import { type Cell, isFormula, saysNone, textOf } from "@/lib/sheets/sheet"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
+import { type Cell, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { LONGEST_HEALTH, TEXT_FIELDS, TEXT_LIMITS, type VeteranDetails } from "../../schema/veteran"
 import { birthOf } from "../roll"
 import type { OwnColumn } from "./fields"

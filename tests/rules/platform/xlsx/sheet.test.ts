@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { readRows } from "@/lib/sheets/records"
-import { columnName, detectTable, mapColumns, normaliseHeader, textOf } from "@/lib/sheets/sheet"
+import { readRows } from "@/lib/kernel/sheets/records"
+import { columnName, detectTable, mapColumns, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
 
 const fields = [
   { key: "name", synonyms: ["姓名", "名字", "姓"], required: true },

@@ -6,7 +6,7 @@ import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatingSettings, seatingSettings } from "@/lib/seating/schema"
 import { CHANGE_METHODS, type ChangeMethod, lateChange } from "@/lib/seating/schema/change"
 import { FILLING_ORDERS } from "@/lib/seating/schema/orders"
-import { inWalkingOrder } from "@/lib/venues/rules/walking-order"
+import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import { ask, sampleHall, sampleRoster } from "../sample"
 
 let plan: ChangeInput

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { defaultConstraints } from "@/lib/seating/rules/constraints/defaults"
 import { judgeConstraints } from "@/lib/seating/rules/constraints/judge"

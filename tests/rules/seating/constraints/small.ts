@@ -1,8 +1,8 @@
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { SeatHallInput, SeatTaken } from "@/lib/seating/schema"
 import { type Constraint, constraint } from "@/lib/seating/schema/constraint"
-import { hallGeometry } from "@/lib/venues/rules/geometry"
-import type { HallGeometry } from "@/lib/venues/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import { ask, person } from "../sample"
 
 /** A small seeded generator: a failing case can be run again by its number. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { apart, type GroupLabel } from "@/components/seat-editor/group-labels"
-import { detailAt } from "@/components/seat-map/detail"
-import { px, py, UNIT_X, UNIT_Y } from "@/components/seat-map/scale"
-import { fitted, WHOLE, zoomedTo } from "@/lib/venues/rules/pan-zoom"
+import { apart, type GroupLabel } from "@/components/seating/seat-editor/group-labels"
+import { detailAt } from "@/components/seating/seat-map/detail"
+import { px, py, UNIT_X, UNIT_Y } from "@/components/seating/seat-map/scale"
+import { fitted, WHOLE, zoomedTo } from "@/lib/core/venues/rules/pan-zoom"
 
 const COLUMNS = 74
 const ROWS = 48

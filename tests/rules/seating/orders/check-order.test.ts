@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
-import type { Participant } from "@/lib/people/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatGiven, type SeatTaken, seatingSettings } from "@/lib/seating/schema"

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { EVEN_RULES } from "@/lib/events/schema"
+import { EVEN_RULES } from "@/lib/core/events/schema"
 import { tablePrecedence } from "@/lib/seating/rules/orders/banquet"
 import { photoCounts, photoOrder, photoPlaces } from "@/lib/seating/rules/orders/rows"
 import { sidePlaces } from "@/lib/seating/rules/orders/sides"

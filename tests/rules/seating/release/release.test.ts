@@ -4,9 +4,9 @@ import { decideReleaseStep } from "@/lib/seating/rules/release/flow"
 import { readAloud } from "@/lib/seating/rules/release/read-aloud"
 import { openedReading, sentReading } from "@/lib/seating/rules/release/sent-reading"
 import type { ReleaseStatus, ReleaseStep, SeatedList } from "@/lib/seating/schema/release"
-import { hallGeometry } from "@/lib/venues/rules/geometry"
-import { seatName } from "@/lib/venues/rules/seat-name"
-import { hallDescription } from "@/lib/venues/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { seatName } from "@/lib/core/venues/rules/seat-name"
+import { hallDescription } from "@/lib/core/venues/schema"
 import { person, smallHall } from "../../../support/paper-plan"
 
 const geometry = hallGeometry(smallHall)

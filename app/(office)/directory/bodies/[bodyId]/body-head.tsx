@@ -3,8 +3,8 @@ import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
-import { mayRunDirectory } from "@/lib/directory/policy"
-import type { BodyHead } from "@/lib/directory/schema/body"
+import { mayRunDirectory } from "@/lib/core/directory/policy"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
 import type { Actor } from "@/lib/kernel/actor"
 
 export type BodyParams = Promise<{ bodyId: string }>

@@ -1,12 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import type { BodyMemberRow, MemberPlace } from "@/lib/directory/schema/body"
-import { CATEGORIES } from "@/lib/people/schema"
+import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
+import { CATEGORIES } from "@/lib/core/people/schema"
 import { PersonFields } from "../../_components/person-fields"
 import {
   addMembersAction,

@@ -3,7 +3,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { mayCreateEvent } from "@/lib/events/policy"
+import { mayCreateEvent } from "@/lib/core/events/policy"
 import { requireActor } from "@/lib/platform/auth"
 import { NewEventForm } from "./new-event-form"
 

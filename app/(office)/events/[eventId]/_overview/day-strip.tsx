@@ -5,8 +5,8 @@ import { TitleText } from "@/components/ui/title-text"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
-import { isPlenary } from "@/lib/meetings/schema/kinds"
-import type { OverviewDay } from "@/lib/readiness/queries/overview"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import type { OverviewDay } from "@/lib/workflows/readiness/queries/overview"
 
 /** The days side by side. Meetings with conflicts are red and marked. */
 export async function DayStrip({

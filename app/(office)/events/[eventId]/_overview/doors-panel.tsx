@@ -5,7 +5,7 @@ import { TitleText } from "@/components/ui/title-text"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
-import type { Overview } from "@/lib/readiness/queries/overview"
+import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 
 /** The next meetings with numbered seats, for those who show people in. */
 export function DoorsPanel({ base, zone, doors }: { base: string; zone: Zone; doors: Overview["doors"] }) {

@@ -4,8 +4,8 @@ import { Panel } from "@/components/ui/panel"
 import { TitleText } from "@/components/ui/title-text"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf, type Zone } from "@/lib/kernel/zoned"
-import { isOverdue } from "@/lib/tasks/rules/key-tasks"
-import type { TaskDto } from "@/lib/tasks/schema"
+import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import type { TaskDto } from "@/lib/session/tasks/schema"
 
 /** Tasks that are overdue or due next. */
 export function DuePanel({

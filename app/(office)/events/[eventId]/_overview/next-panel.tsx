@@ -1,8 +1,8 @@
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
-import type { WaitingItem } from "@/lib/nouns/schema/waiting"
-import type { NextStep, Step } from "@/lib/readiness/rules/next-steps"
+import type { WaitingItem } from "@/lib/core/contracts/waiting"
+import type { NextStep, Step } from "@/lib/workflows/readiness/rules/next-steps"
 
 /** The page of each step, relative to the event unless it begins with a slash. */
 const PLACES: Readonly<Record<Step, string>> = {

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
-import type { Overview } from "@/lib/readiness/queries/overview"
+import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 
 /** How many people have answered, and the delegations to call first. */
 export function ReceiptsPanel({

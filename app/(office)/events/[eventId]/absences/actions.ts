@@ -7,13 +7,13 @@ import {
   enterRecordsAsk,
   importRecordsAsk,
   removeRecordAsk,
-} from "@/lib/absence-rules/schema/asks"
-import { decideAbsence, saveAbsenceSettings } from "@/lib/absence-rules/store/decide"
-import { enterRecords, importRecords, removeRecord } from "@/lib/absence-rules/store/enter"
+} from "@/lib/day/absence-rules/schema/asks"
+import { decideAbsence, saveAbsenceSettings } from "@/lib/day/absence-rules/store/decide"
+import { enterRecords, importRecords, removeRecord } from "@/lib/day/absence-rules/store/enter"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
-const importAside = runAside("lib/absence-rules/store/enter", { importRecords }, { writes: true })
+const importAside = runAside("lib/day/absence-rules/store/enter", { importRecords }, { writes: true })
 
 export const importRecordsAction = timedAction(
   "attendance.import",

@@ -1,14 +1,14 @@
 import { useTranslations } from "next-intl"
-import { RuleFields } from "@/components/absence-rules/rule-fields"
+import { RuleFields } from "@/components/day/absence-rules/rule-fields"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Callout } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { AbsenceDesk } from "@/lib/absence-rules/queries/desk"
-import { RECORD_STANDINGS } from "@/lib/absence-rules/schema/record"
-import { OCCASIONS } from "@/lib/absence-rules/schema/rule-set"
+import type { AbsenceDesk } from "@/lib/day/absence-rules/queries/desk"
+import { RECORD_STANDINGS } from "@/lib/day/absence-rules/schema/record"
+import { OCCASIONS } from "@/lib/day/absence-rules/schema/rule-set"
 import { absenceSettingsAction, enterRecordsAction } from "./actions"
 
 /** Enters a meeting or an activity that has no register here, for the only person of the desk or for those who are ticked. */

@@ -2,13 +2,13 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
-import { FileNotes } from "@/components/import-wizard/file-notes"
-import { ListField } from "@/components/import-wizard/list-field"
+import { FileNotes } from "@/components/core/import-wizard/file-notes"
+import { ListField } from "@/components/core/import-wizard/list-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
 import { useList } from "@/components/ui/use-list"
-import { noteText } from "@/lib/absence-rules/rules/notes"
-import type { ImportedAttendance } from "@/lib/absence-rules/store/enter"
+import { noteText } from "@/lib/day/absence-rules/rules/notes"
+import type { ImportedAttendance } from "@/lib/day/absence-rules/store/enter"
 import { importRecordsAction } from "./actions"
 import { NoteList } from "./note-list"
 

@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { beginGathering, cancelGathering, withdrawArchive } from "@/lib/archive/store/archive"
-import { oneEventInput } from "@/lib/events/schema"
+import { beginGathering, cancelGathering, withdrawArchive } from "@/lib/workflows/archive/store/archive"
+import { oneEventInput } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 
 export const gatherArchiveAction = timedAction("archive.gather", oneEventInput, beginGathering, refresh)

@@ -14,11 +14,11 @@ import {
   ownDeviceAsk,
   removeMandateAsk,
   voidAsk,
-} from "@/lib/attendance/schema/asks"
-import { addDevice, addOwnDevice, bindCard, endDevice } from "@/lib/attendance/store/devices"
-import { enterAttendance, noteCall, voidEntries } from "@/lib/attendance/store/enter"
-import { countHeads } from "@/lib/attendance/store/head-count"
-import { addMandateChange, removeMandateChange, saveAttendanceSettings } from "@/lib/attendance/store/rules"
+} from "@/lib/day/attendance/schema/asks"
+import { addDevice, addOwnDevice, bindCard, endDevice } from "@/lib/day/attendance/store/devices"
+import { enterAttendance, noteCall, voidEntries } from "@/lib/day/attendance/store/enter"
+import { countHeads } from "@/lib/day/attendance/store/head-count"
+import { addMandateChange, removeMandateChange, saveAttendanceSettings } from "@/lib/day/attendance/store/rules"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { timedAction } from "@/lib/platform/action"
 import { signedInUser } from "@/lib/platform/auth"

@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { answerBulletinAsk, recorderAsk, writeBulletinAsk } from "@/lib/minutes/schema/bulletin"
-import { answerBulletin, appointRecorder, writeBulletin } from "@/lib/minutes/store/bulletins"
+import { answerBulletinAsk, recorderAsk, writeBulletinAsk } from "@/lib/follow-up/minutes/schema/bulletin"
+import { answerBulletin, appointRecorder, writeBulletin } from "@/lib/follow-up/minutes/store/bulletins"
 import { timedAction } from "@/lib/platform/action"
 
 const again = () => refresh()

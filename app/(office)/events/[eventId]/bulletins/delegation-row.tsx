@@ -11,9 +11,9 @@ import {
   type Delegation,
   type StoredBulletin,
   speakersOfBulletin,
-} from "@/lib/minutes/queries/bulletins"
-import { type BulletinState, LONGEST_NOTE } from "@/lib/minutes/schema/bulletin"
-import { MINUTES_LIMITS } from "@/lib/minutes/schema/text"
+} from "@/lib/follow-up/minutes/queries/bulletins"
+import { type BulletinState, LONGEST_NOTE } from "@/lib/follow-up/minutes/schema/bulletin"
+import { MINUTES_LIMITS } from "@/lib/follow-up/minutes/schema/text"
 import { answerBulletinAction, appointRecorderAction, writeBulletinAction } from "./actions"
 
 const TONES: Readonly<Record<BulletinState, Tone>> = {

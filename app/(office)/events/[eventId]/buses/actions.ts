@@ -12,10 +12,10 @@ import {
   seatRidersAsk,
   sendPickUpsAsk,
   takeReceiptsAsk,
-} from "@/lib/buses/schema/asks"
-import { delayArrival, removeArrival, saveArrival, sendPickUps, takeReceipts } from "@/lib/buses/store/arrivals"
-import { removeBus, removeRuns, saveBus, saveRuns } from "@/lib/buses/store/buses"
-import { adoptRiders, seatRiders } from "@/lib/buses/store/riders"
+} from "@/lib/logistics/buses/schema/asks"
+import { delayArrival, removeArrival, saveArrival, sendPickUps, takeReceipts } from "@/lib/logistics/buses/store/arrivals"
+import { removeBus, removeRuns, saveBus, saveRuns } from "@/lib/logistics/buses/store/buses"
+import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
 import { timedAction } from "@/lib/platform/action"
 
 export const saveBusAction = timedAction("bus.save", saveBusAsk, saveBus, refresh)

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import { Tabs } from "@/components/ui/tabs"
-import type { BusDesk } from "@/lib/buses/queries/desk"
+import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
 
 /** Between the buses and the pick-ups, for those who may see both. */
 export function BusTabs({ desk: { event, seesNeeds }, shown }: { desk: BusDesk; shown: "buses" | "arrivals" }) {

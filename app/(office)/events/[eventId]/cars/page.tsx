@@ -1,7 +1,7 @@
 import { notFound, redirect } from "next/navigation"
-import { maySeeTrips } from "@/lib/cars/policy"
-import { eventFor } from "@/lib/events/queries/access"
-import { calendarDay } from "@/lib/events/schema"
+import { maySeeTrips } from "@/lib/cars/cars/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { calendarDay } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ day?: string | string[] }> }

@@ -1,15 +1,15 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { versionAsk } from "@/lib/itineraries/schema"
-import { checkAfterAsk, confirmChangeAsk, undoChangeAsk } from "@/lib/late-change/schema"
-import { confirmChange } from "@/lib/late-change/store/confirm"
-import { undoChange } from "@/lib/late-change/store/undo"
+import { versionAsk } from "@/lib/session/itineraries/schema"
+import { checkAfterAsk, confirmChangeAsk, undoChangeAsk } from "@/lib/workflows/late-change/schema"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { checkAfterwards } from "@/lib/publishing/store/check-after"
-import { confirmUrgent } from "@/lib/publishing/store/publish"
+import { checkAfterwards } from "@/lib/workflows/publishing/store/check-after"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 
 export const confirmChangeAction = formAction("change.confirm", confirmChangeAsk, async (actor, ask) =>
   confirmChange(actor, ask, clock.now(), await currentLocale()),

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { type ChangeAsk, changeAsk, WHATS } from "@/lib/late-change/schema"
+import { type ChangeAsk, changeAsk, WHATS } from "@/lib/workflows/late-change/schema"
 
 type Search = Record<string, string | string[] | undefined>
 

@@ -11,11 +11,11 @@ import {
   signCostsAsk,
   subsidyClaimsAsk,
   subsidyDaysAsk,
-} from "@/lib/costs/schema/asks"
-import { saveCostAccount, setSubsidyClaims, setSubsidyDays, signCosts } from "@/lib/costs/store/account"
-import { removeCostItem, saveCostItem } from "@/lib/costs/store/items"
-import { removeQuota, saveQuota } from "@/lib/costs/store/quotas"
-import { correctCosts } from "@/lib/costs/store/statement"
+} from "@/lib/logistics/costs/schema/asks"
+import { saveCostAccount, setSubsidyClaims, setSubsidyDays, signCosts } from "@/lib/logistics/costs/store/account"
+import { removeCostItem, saveCostItem } from "@/lib/logistics/costs/store/items"
+import { removeQuota, saveQuota } from "@/lib/logistics/costs/store/quotas"
+import { correctCosts } from "@/lib/logistics/costs/store/statement"
 import { timedAction } from "@/lib/platform/action"
 
 export const saveCostAccountAction = timedAction("costs.update", costAccountAsk, saveCostAccount, refresh)

@@ -1,8 +1,8 @@
 "use server"
 import { refresh } from "next/cache"
-import { fillAsk } from "@/lib/coverage/schema"
-import { fillHoles, releaseLeftBehind } from "@/lib/coverage/store"
-import { oneEventInput } from "@/lib/events/schema"
+import { fillAsk } from "@/lib/workflows/coverage/schema"
+import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
+import { oneEventInput } from "@/lib/core/events/schema"
 import { timedAction } from "@/lib/platform/action"
 
 export const fillHolesAction = timedAction("coverage.fill", fillAsk, fillHoles, refresh)

@@ -2,10 +2,10 @@ import { Fragment, type ReactNode } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
-import type { CoverageDesk } from "@/lib/coverage/queries"
-import type { CoverageView } from "@/lib/coverage/schema"
+import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
+import type { CoverageView } from "@/lib/workflows/coverage/schema"
 import type { Locale } from "@/lib/kernel/locale"
-import type { Cover } from "@/lib/nouns/schema/coverage"
+import type { Cover } from "@/lib/core/contracts/coverage"
 import { wordsFor } from "@/lib/platform/messages"
 
 const LOOKS: Readonly<Record<Cover, readonly [mark: string, classes: string]>> = {

@@ -11,10 +11,10 @@ import {
   saveShiftAsk,
   shiftNoteAsk,
   takeOverAsk,
-} from "@/lib/duty/schema"
-import { answerSwap, askSwap, takeOverShift, writeShiftNote } from "@/lib/duty/store/keep"
-import { addOfficePeople } from "@/lib/duty/store/office"
-import { adoptRoster, endDutyLeave, enterDutyLeave, saveShift, setDutyMembers } from "@/lib/duty/store/plan"
+} from "@/lib/day/duty/schema"
+import { answerSwap, askSwap, takeOverShift, writeShiftNote } from "@/lib/day/duty/store/keep"
+import { addOfficePeople } from "@/lib/day/duty/store/office"
+import { adoptRoster, endDutyLeave, enterDutyLeave, saveShift, setDutyMembers } from "@/lib/day/duty/store/plan"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
@@ -22,7 +22,7 @@ export const dutyMembersAction = timedAction("duty.members", dutyMembersAsk, set
 export const adoptRosterAction = timedAction(
   "duty.arrange",
   adoptRosterAsk,
-  runAside("lib/duty/store/plan", { adoptRoster }, { writes: true }),
+  runAside("lib/day/duty/store/plan", { adoptRoster }, { writes: true }),
   refresh,
 )
 export const saveShiftAction = timedAction("duty.assign", saveShiftAsk, saveShift, refresh)

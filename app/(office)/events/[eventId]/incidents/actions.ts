@@ -1,15 +1,15 @@
 "use server"
 import { refresh } from "next/cache"
-import type { PrintMoment } from "@/lib/documents/store/report"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
 import {
   incidentEntryAsk,
   planNoteAsk,
   reportIncidentAsk,
   saveContingencyAsk,
   usualPlansAsk,
-} from "@/lib/incidents/schema"
-import { addIncidentEntry, reportIncident } from "@/lib/incidents/store/log"
-import { addPlanNote, addUsualPlans, saveContingency } from "@/lib/incidents/store/plans"
+} from "@/lib/day/incidents/schema"
+import { addIncidentEntry, reportIncident } from "@/lib/day/incidents/store/log"
+import { addPlanNote, addUsualPlans, saveContingency } from "@/lib/day/incidents/store/plans"
 import type { Actor } from "@/lib/kernel/actor"
 import { timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"

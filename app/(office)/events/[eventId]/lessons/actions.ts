@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/lessons/schema"
-import { carryLessons } from "@/lib/lessons/store/carry"
-import { decideLesson } from "@/lib/lessons/store/decide"
+import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/workflows/lessons/schema"
+import { carryLessons } from "@/lib/workflows/lessons/store/carry"
+import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"

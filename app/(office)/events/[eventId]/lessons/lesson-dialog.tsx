@@ -4,8 +4,8 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import { WORK_AREAS } from "@/lib/findings/schema/areas"
-import { LESSON_FORMS, LESSON_LIMITS, type Proposed } from "@/lib/lessons/schema"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { LESSON_FORMS, LESSON_LIMITS, type Proposed } from "@/lib/workflows/lessons/schema"
 import { keepLessonAction } from "./actions"
 
 /** Words a lesson and keeps it. One without a text is new. */

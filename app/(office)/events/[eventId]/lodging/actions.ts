@@ -1,7 +1,7 @@
 "use server"
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { encodedPreview } from "@/lib/lodging/queries/import"
+import { encodedPreview } from "@/lib/logistics/lodging/queries/import"
 import {
   adoptAllocationAsk,
   endGroupNeedAsk,
@@ -16,18 +16,18 @@ import {
   saveNeedAsk,
   saveRoomsAsk,
   singleRuleAsk,
-} from "@/lib/lodging/schema/asks"
-import { saveBill } from "@/lib/lodging/store/bill"
-import { copyHotel, removeHotel, removeRoom, saveHotel, saveRooms } from "@/lib/lodging/store/hotels"
-import { importLodgingFile } from "@/lib/lodging/store/import"
-import { endGroupNeed, saveGroupNeed, saveNeed, saveSingleRule } from "@/lib/lodging/store/needs"
-import { adoptAllocation, moveGuests, restoreStays } from "@/lib/lodging/store/stays"
+} from "@/lib/logistics/lodging/schema/asks"
+import { saveBill } from "@/lib/logistics/lodging/store/bill"
+import { copyHotel, removeHotel, removeRoom, saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
+import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
+import { endGroupNeed, saveGroupNeed, saveNeed, saveSingleRule } from "@/lib/logistics/lodging/store/needs"
+import { adoptAllocation, moveGuests, restoreStays } from "@/lib/logistics/lodging/store/stays"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
-const adopt = runAside("lib/lodging/store/stays", { adoptAllocation }, { writes: true })
-const preview = runAside("lib/lodging/queries/import", { encodedPreview })
-const confirm = runAside("lib/lodging/store/import", { importLodgingFile }, { writes: true })
+const adopt = runAside("lib/logistics/lodging/store/stays", { adoptAllocation }, { writes: true })
+const preview = runAside("lib/logistics/lodging/queries/import", { encodedPreview })
+const confirm = runAside("lib/logistics/lodging/store/import", { importLodgingFile }, { writes: true })
 const read = async (file: File) => ({ name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) })
 
 export const saveHotelAction = timedAction("lodging.hotel", saveHotelAsk, saveHotel, refresh)

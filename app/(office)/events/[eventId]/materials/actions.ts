@@ -1,7 +1,7 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { oneEventInput } from "@/lib/events/schema"
+import { oneEventInput } from "@/lib/core/events/schema"
 import {
   attachFileAsk,
   holdersAsk,
@@ -12,11 +12,11 @@ import {
   readingAsk,
   saveMaterialAsk,
   signMissingAsk,
-} from "@/lib/materials/schema/asks"
-import { signForMissing } from "@/lib/materials/store/copies"
-import { endAllReading, removeMaterial, saveMaterial, setReading } from "@/lib/materials/store/edit"
-import { releasePeople, setMaterialState, supplyPeople } from "@/lib/materials/store/holders"
-import { addVersion, attachFile, removeFile, withdrawVersion } from "@/lib/materials/store/versions"
+} from "@/lib/day/materials/schema/asks"
+import { signForMissing } from "@/lib/day/materials/store/copies"
+import { endAllReading, removeMaterial, saveMaterial, setReading } from "@/lib/day/materials/store/edit"
+import { releasePeople, setMaterialState, supplyPeople } from "@/lib/day/materials/store/holders"
+import { addVersion, attachFile, removeFile, withdrawVersion } from "@/lib/day/materials/store/versions"
 import { timedAction } from "@/lib/platform/action"
 
 export const saveMaterialAction = timedAction("material.update", saveMaterialAsk, saveMaterial, refresh)

@@ -7,7 +7,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
-import { AUDIENCES, MATERIAL_FORMS, type Material } from "@/lib/materials/schema"
+import { AUDIENCES, MATERIAL_FORMS, type Material } from "@/lib/day/materials/schema"
 import { removeMaterialAction, saveMaterialAction } from "./actions"
 import type { MaterialChoices } from "./choices"
 

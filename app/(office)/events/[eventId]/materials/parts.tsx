@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { FileLink } from "@/components/ui/file-link"
-import { MATERIAL_STATES, type Material } from "@/lib/materials/schema"
-import type { MATERIAL_SHEETS } from "@/lib/materials/schema/asks"
+import { MATERIAL_STATES, type Material } from "@/lib/day/materials/schema"
+import type { MATERIAL_SHEETS } from "@/lib/day/materials/schema/asks"
 import { materialStateAction } from "./actions"
 
 export const versionAsk = ({ eventId, id, version }: Material) => ({ eventId, materialId: id, version })

@@ -8,10 +8,10 @@ import {
   planMealsAsk,
   saveSittingAsk,
   servedAsk,
-} from "@/lib/meals/schema/asks"
-import { enterServed, orderMeal } from "@/lib/meals/store/orders"
-import { chooseMeals, enterDiet } from "@/lib/meals/store/people"
-import { planMeals, removeSitting, saveSitting } from "@/lib/meals/store/sittings"
+} from "@/lib/logistics/meals/schema/asks"
+import { enterServed, orderMeal } from "@/lib/logistics/meals/store/orders"
+import { chooseMeals, enterDiet } from "@/lib/logistics/meals/store/people"
+import { planMeals, removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { timedAction } from "@/lib/platform/action"
 
 export const planMealsAction = timedAction("meal.plan", planMealsAsk, planMeals, refresh)

@@ -4,10 +4,10 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
-import type { MealDesk } from "@/lib/meals/queries/meals"
-import { AUDIENCES, MEAL_STYLES, type Sitting } from "@/lib/meals/schema"
-import { kindRules } from "@/lib/meetings/schema/kinds"
-import { CATEGORIES } from "@/lib/people/schema"
+import type { MealDesk } from "@/lib/logistics/meals/queries/meals"
+import { AUDIENCES, MEAL_STYLES, type Sitting } from "@/lib/logistics/meals/schema"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { CATEGORIES } from "@/lib/core/people/schema"
 import { planMealsAction, saveSittingAction } from "./actions"
 
 type Props = { desk: MealDesk }

@@ -6,9 +6,9 @@ import { timeOf } from "@/lib/kernel/zoned"
 import { timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
 import { nounSentence } from "@/lib/platform/noun-words"
-import { stillOpenAt } from "@/lib/proceedings/queries"
-import { changeStateAsk, stillOpenAsk } from "@/lib/proceedings/schema"
-import { changeMeetingState } from "@/lib/proceedings/store"
+import { stillOpenAt } from "@/lib/workflows/proceedings/queries"
+import { changeStateAsk, stillOpenAsk } from "@/lib/workflows/proceedings/schema"
+import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 
 export const changeMeetingStateAction = timedAction("sitting.change", changeStateAsk, changeMeetingState, refresh)
 

@@ -1,8 +1,8 @@
-import { StateControl } from "@/components/meeting-state/state-control"
-import type { MeetingInEvent } from "@/lib/attendance/schema/asks"
+import { StateControl } from "@/components/core/meeting-state/state-control"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { stateViewFor } from "@/lib/proceedings/queries"
+import { stateViewFor } from "@/lib/workflows/proceedings/queries"
 import { changeMeetingStateAction, stillOpenAction } from "./actions"
 
 /** The state of a meeting, with its buttons for those who may change it. Nothing for a meeting that is cancelled or has no time. */

@@ -1,11 +1,11 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { chooseChannelsAsk } from "@/lib/channels/schema"
-import { chooseChannels } from "@/lib/channels/store"
-import { inviteEverybody } from "@/lib/invitations/store/send"
-import { draftLetterAsk, editLetterAsk, letterAsk, signLetterAsk } from "@/lib/letters/schema"
-import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/letters/store/letters"
+import { chooseChannelsAsk } from "@/lib/core/channels/schema"
+import { chooseChannels } from "@/lib/core/channels/store"
+import { inviteEverybody } from "@/lib/session/invitations/store/send"
+import { draftLetterAsk, editLetterAsk, letterAsk, signLetterAsk } from "@/lib/session/letters/schema"
+import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/session/letters/store/letters"
 import {
   dryRunOf,
   enterAnswerAsk,
@@ -14,25 +14,25 @@ import {
   remindAsk,
   retryMailAsk,
   steerRoundAsk,
-} from "@/lib/notices/schema"
-import { enterAnswer } from "@/lib/notices/store/answer"
-import { decidePresence } from "@/lib/notices/store/decide"
-import { remindOpen } from "@/lib/notices/store/remind"
-import { retryMail } from "@/lib/notices/store/retry-mail"
-import { dryRun, saveNoticeSettings, steerRound } from "@/lib/notices/store/rounds"
-import { sendNotice, writeNotice } from "@/lib/notices/store/send"
+} from "@/lib/core/notices/schema"
+import { enterAnswer } from "@/lib/core/notices/store/answer"
+import { decidePresence } from "@/lib/core/notices/store/decide"
+import { remindOpen } from "@/lib/core/notices/store/remind"
+import { retryMail } from "@/lib/core/notices/store/retry-mail"
+import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
+import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { decideAsk } from "@/lib/presence/schema"
-import { tryPublishing } from "@/lib/publishing/store/publish"
-import { templateAsk } from "@/lib/tasks/schema"
-import { previewUpload } from "@/lib/units/queries/units"
-import { callAsk, endorseAsk, repliesAsk, repliesFileAsk, settleReplyAsk, unitAgentAsk } from "@/lib/units/schema"
-import { endorseLeave, setUnitAgent } from "@/lib/units/store/agents"
-import { recordCall } from "@/lib/units/store/chase"
-import { settleReply, takeReplies } from "@/lib/units/store/replies"
+import { decideAsk } from "@/lib/core/presence/schema"
+import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
+import { templateAsk } from "@/lib/session/tasks/schema"
+import { previewUpload } from "@/lib/session/unit-receipts/queries/units"
+import { callAsk, endorseAsk, repliesAsk, repliesFileAsk, settleReplyAsk, unitAgentAsk } from "@/lib/session/unit-receipts/schema"
+import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
+import { recordCall } from "@/lib/session/unit-receipts/store/chase"
+import { settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
 
 const again = () => refresh()
 
@@ -73,7 +73,7 @@ export const tryNoticeAction = timedAction("notice.check", noticeInput.extend(dr
 export const tryPublishingAction = timedAction(
   "version.check",
   templateAsk.extend(dryRunOf),
-  runAside("lib/publishing/store/publish", { tryPublishing }),
+  runAside("lib/workflows/publishing/store/publish", { tryPublishing }),
 )
 export const steerRoundAction = timedAction("mail.update", steerRoundAsk, steerRound, again)
 export const noticeSettingsAction = timedAction("event.settings", noticeSettingsAsk, saveNoticeSettings, again)
@@ -81,7 +81,7 @@ export const chooseChannelsAction = timedAction("channel.choose", chooseChannels
 export const inviteEverybodyAction = timedAction(
   "mail.send",
   templateAsk,
-  runAside("lib/invitations/store/send", { inviteEverybody }, { writes: true }),
+  runAside("lib/session/invitations/store/send", { inviteEverybody }, { writes: true }),
   again,
 )
 

@@ -2,8 +2,8 @@ import { getTranslations } from "next-intl/server"
 import type { ComponentProps, ReactNode } from "react"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
-import type { EventAccess } from "@/lib/events/queries/access"
-import { maySendNotices } from "@/lib/notices/policy"
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import { maySendNotices } from "@/lib/core/notices/policy"
 import { requireActor } from "@/lib/platform/auth"
 
 const PAGES = {

@@ -2,26 +2,26 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
-import { encodedPreview } from "@/lib/people/queries/import-preview"
-import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/people/schema"
-import { copyParticipants } from "@/lib/people/store/copy"
-import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/people/store/edit"
-import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/people/store/groups"
-import { confirmImport } from "@/lib/people/store/import"
-import { deleteParticipants } from "@/lib/people/store/remove"
-import { revealPhone } from "@/lib/people/store/reveal"
+import { idInput } from "@/lib/core/events/schema"
+import { encodedPreview } from "@/lib/core/people/queries/import-preview"
+import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/core/people/schema"
+import { copyParticipants } from "@/lib/core/people/store/copy"
+import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
+import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/people/store/groups"
+import { confirmImport } from "@/lib/core/people/store/import"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { revealPhone } from "@/lib/core/people/store/reveal"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
-import { importChoices } from "@/lib/sheets/import"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
 const upload = inEvent.extend({ file: z.instanceof(File), choices: importChoices.nullable() })
 
-const preview = runAside("lib/people/queries/import-preview", { encodedPreview })
-const confirm = runAside("lib/people/store/import", { confirmImport }, { writes: true })
+const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
+const confirm = runAside("lib/core/people/store/import", { confirmImport }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

@@ -1,13 +1,13 @@
 "use client"
 
-import { PersonForm } from "@/components/people-form/person-form"
-import type { GroupRow, RosterRow } from "@/lib/people/schema"
+import { PersonForm } from "@/components/core/people-form/person-form"
+import type { GroupRow, RosterRow } from "@/lib/core/people/schema"
 import { createParticipantAction, deleteParticipantsAction, updateParticipantAction } from "./actions"
 
 type Props = { eventId: string; person: RosterRow | null; groups: GroupRow[] }
 
 /**
- * The person's form with this event's actions. Everybody who may edit people sees all fields (lib/events/policy.ts).
+ * The person's form with this event's actions. Everybody who may edit people sees all fields (lib/core/events/policy.ts).
  */
 export function EditPerson({ eventId, person, groups }: Props) {
   return (

@@ -1,8 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { fieldText } from "@/lib/people/rules/field-text"
-import { FIELD_NAMES, fieldOf } from "@/lib/people/schema/fields"
+import { fieldText } from "@/lib/core/people/rules/field-text"
+import { FIELD_NAMES, fieldOf } from "@/lib/core/people/schema/fields"
 
 /** A value of the import's preview as the office says it: ("sex", "MALE") → 男; a tick taken away is 否. */
 export function useValueWords(): (field: string, value: string) => string {

@@ -1,12 +1,12 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/itineraries/schema"
+import { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { checkVersion, returnVersion, withdrawVersion } from "@/lib/publishing/store/check"
-import { proposeVersion } from "@/lib/publishing/store/propose"
-import { publishVersion } from "@/lib/publishing/store/publish"
+import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
+import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
+import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
 

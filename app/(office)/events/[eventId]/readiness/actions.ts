@@ -1,13 +1,13 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { unwaiveAsk } from "@/lib/conflicts/schema/waiver"
+import { unwaiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { timedAction } from "@/lib/platform/action"
-import { wordingAsk } from "@/lib/proofreading/schema"
-import { saveWording } from "@/lib/proofreading/store"
-import { closeGateAsk, confirmRostrumAsk, limitsAsk } from "@/lib/readiness/schema/asks"
-import { closeGate, saveLimits } from "@/lib/readiness/store/gates"
-import { mendFinding } from "@/lib/readiness/store/mend"
+import { wordingAsk } from "@/lib/session/proofreading/schema"
+import { saveWording } from "@/lib/session/proofreading/store"
+import { closeGateAsk, confirmRostrumAsk, limitsAsk } from "@/lib/workflows/readiness/schema/asks"
+import { closeGate, saveLimits } from "@/lib/workflows/readiness/store/gates"
+import { mendFinding } from "@/lib/workflows/readiness/store/mend"
 import { confirmRostrum } from "@/lib/seating/store/confirm-rostrum"
 
 export const closeGateAction = timedAction("gate.close", closeGateAsk, closeGate, refresh)

@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { previewMove } from "@/lib/conflicts/queries/preview-move"
-import { changePlan } from "@/lib/conflicts/store/change-plan"
+import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { accept } from "@/lib/kernel/outcome"
 import {
   cancelMeetingAsk,
@@ -13,14 +13,14 @@ import {
   moveMeetingsAsk,
   setAgendaAsk,
   updateMeetingAsk,
-} from "@/lib/meetings/schema"
-import { setAgenda } from "@/lib/meetings/store/agenda"
-import { cancelMeeting, restoreMeeting } from "@/lib/meetings/store/cancel"
-import { copyMeeting } from "@/lib/meetings/store/copy"
-import { createMeeting } from "@/lib/meetings/store/create"
-import { moveMeetings } from "@/lib/meetings/store/move"
-import { deleteMeeting } from "@/lib/meetings/store/remove"
-import { updateMeeting } from "@/lib/meetings/store/update"
+} from "@/lib/core/meetings/schema"
+import { setAgenda } from "@/lib/core/meetings/store/agenda"
+import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
+import { copyMeeting } from "@/lib/core/meetings/store/copy"
+import { createMeeting } from "@/lib/core/meetings/store/create"
+import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { deleteMeeting } from "@/lib/core/meetings/store/remove"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 

@@ -1,9 +1,9 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { FindingLine } from "@/components/findings/finding-list"
-import { FindingsPanel } from "@/components/findings/findings-panel"
-import type { WaiverActions } from "@/components/findings/waive-button"
+import type { FindingLine } from "@/components/core/findings/finding-list"
+import { FindingsPanel } from "@/components/core/findings/findings-panel"
+import type { WaiverActions } from "@/components/core/findings/waive-button"
 import { useBackground } from "@/components/ui/use-background"
 
 type Props = { event: { id: string; zone: string }; drawing: string; waiving: WaiverActions | null }

@@ -9,10 +9,10 @@ import {
   updateEventInput,
   updateRulesInput,
   updateSettingsInput,
-} from "@/lib/events/schema"
-import { putMember, removeMember } from "@/lib/events/store/members"
-import { deleteEvent, setArchived } from "@/lib/events/store/remove"
-import { updateEvent, updateRules, updateSettings } from "@/lib/events/store/update"
+} from "@/lib/core/events/schema"
+import { putMember, removeMember } from "@/lib/core/events/store/members"
+import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
+import { updateEvent, updateRules, updateSettings } from "@/lib/core/events/store/update"
 import { formAction } from "@/lib/platform/action"
 
 export const updateEventAction = formAction(

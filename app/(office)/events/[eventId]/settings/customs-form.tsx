@@ -15,7 +15,7 @@ import {
   STROKE_RULES,
   STROKE_TIES,
   TWO_PERSON_RULES,
-} from "@/lib/events/schema"
+} from "@/lib/core/events/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { updateSettingsAction } from "./actions"
 import { TermFields } from "./term-fields"

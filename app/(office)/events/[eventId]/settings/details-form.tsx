@@ -6,7 +6,7 @@ import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { EventHead } from "@/lib/events/schema"
+import type { EventHead } from "@/lib/core/events/schema"
 import { EventFields, readEventFields } from "../../(list)/event-fields"
 import { updateEventAction } from "./actions"
 

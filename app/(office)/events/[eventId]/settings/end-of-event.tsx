@@ -6,7 +6,7 @@ import { useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
-import type { EventContents } from "@/lib/events/schema"
+import type { EventContents } from "@/lib/core/events/schema"
 import { archiveEventAction, deleteEventAction } from "./actions"
 
 type Props = {

@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
-import { minutesOf } from "@/lib/events/rules/meal-words"
-import type { MealTime } from "@/lib/events/schema"
+import { minutesOf } from "@/lib/core/events/rules/meal-words"
+import type { MealTime } from "@/lib/core/events/schema"
 import { clockText } from "@/lib/kernel/day-minutes"
 
 /** A meal while it is being written; `key` only tells the rows apart. */

@@ -5,7 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import { AREAS, type Area, type MemberLine } from "@/lib/events/schema"
+import { AREAS, type Area, type MemberLine } from "@/lib/core/events/schema"
 import { isOfficer } from "@/lib/kernel/actor"
 import { putMemberAction, removeMemberAction } from "./actions"
 

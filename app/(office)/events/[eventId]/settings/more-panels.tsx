@@ -1,12 +1,12 @@
 import { useTranslations } from "next-intl"
-import { paperAddress } from "@/components/documents/paper-address"
+import { paperAddress } from "@/components/session/documents/paper-address"
 import { ActionForm } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
-import type { EventHead } from "@/lib/events/schema"
-import { limitSettings } from "@/lib/events/schema/limits"
+import type { EventHead } from "@/lib/core/events/schema"
+import { limitSettings } from "@/lib/core/events/schema/limits"
 import { saveLimitsAction } from "../readiness/actions"
 
 export function LimitsPanel({

@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { TextField } from "@/components/ui/field"
-import type { EventSettings } from "@/lib/events/schema"
+import type { EventSettings } from "@/lib/core/events/schema"
 
 /** Which session of which term this is, of how many: what the rotation of seats goes by. */
 export function TermFields({ settings }: { settings: EventSettings }) {

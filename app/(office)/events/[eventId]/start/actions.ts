@@ -5,7 +5,7 @@ import { getTranslations } from "next-intl/server"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import { previewHall } from "@/lib/start/queries/files"
+import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
   checkerAsk,
   hallFileAsk,
@@ -15,17 +15,17 @@ import {
   placeHallAsk,
   seatsAsk,
   staffAsk,
-} from "@/lib/start/schema"
-import { placeHall } from "@/lib/start/store/hall"
-import { nameOwners } from "@/lib/start/store/owners"
-import { addStaff, createChecker, nameHeads } from "@/lib/start/store/people"
-import { seatMeetings } from "@/lib/start/store/seats"
-import { saveOrdinal } from "@/lib/start/store/session"
-import { KEY_TASK_KINDS } from "@/lib/tasks/schema"
+} from "@/lib/workflows/start/schema"
+import { placeHall } from "@/lib/workflows/start/store/hall"
+import { nameOwners } from "@/lib/workflows/start/store/owners"
+import { addStaff, createChecker, nameHeads } from "@/lib/workflows/start/store/people"
+import { seatMeetings } from "@/lib/workflows/start/store/seats"
+import { saveOrdinal } from "@/lib/workflows/start/store/session"
+import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 
-const preview = runAside("lib/start/queries/files", { previewHall })
-const place = runAside("lib/start/store/hall", { placeHall }, { writes: true })
-const seat = runAside("lib/start/store/seats", { seatMeetings }, { writes: true })
+const preview = runAside("lib/workflows/start/queries/files", { previewHall })
+const place = runAside("lib/workflows/start/store/hall", { placeHall }, { writes: true })
+const seat = runAside("lib/workflows/start/store/seats", { seatMeetings }, { writes: true })
 const contentOf = async (file: File): Promise<SpreadsheetFile> => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

@@ -17,7 +17,7 @@ import {
   taskAsk,
   templateAsk,
   updateTaskAsk,
-} from "@/lib/tasks/schema"
+} from "@/lib/session/tasks/schema"
 import {
   applyKeyTasks,
   assignOwner,
@@ -27,9 +27,9 @@ import {
   handOverTasks,
   saveAreaLeads,
   updateTask,
-} from "@/lib/tasks/store/plan"
-import { applyTemplate, saveTemplate } from "@/lib/tasks/store/templates"
-import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/tasks/store/work"
+} from "@/lib/session/tasks/store/plan"
+import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
+import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
 
 export const createTaskAction = formAction("task.create", createTaskAsk, createTask, () => refresh())
 export const updateTaskAction = formAction("task.update", updateTaskAsk, updateTask, () => refresh())

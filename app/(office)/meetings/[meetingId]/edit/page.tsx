@@ -3,9 +3,9 @@ import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
 import { requireActor } from "@/lib/platform/auth"
-import { formChoices } from "@/lib/small-meetings/queries/choices"
-import { hasGoneOut, smallMeetingFor } from "@/lib/small-meetings/queries/meeting"
-import { formOfMeeting } from "@/lib/small-meetings/queries/start"
+import { formChoices } from "@/lib/workflows/small-meetings/queries/choices"
+import { hasGoneOut, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
 import { MeetingForm } from "../../_form/meeting-form"
 
 export async function generateMetadata(): Promise<Metadata> {

@@ -10,12 +10,12 @@ import {
   restoreAsk,
   signAsk,
   stepAsk,
-} from "@/lib/minutes/schema/minutes"
-import { answerForDecision } from "@/lib/minutes/store/decisions"
-import { issueMinutes, signMinutes, stepMinutes } from "@/lib/minutes/store/issue"
-import { editHead, editOutline } from "@/lib/minutes/store/outline"
-import { startMinutes } from "@/lib/minutes/store/start"
-import { restoreVersion } from "@/lib/minutes/store/text"
+} from "@/lib/follow-up/minutes/schema/minutes"
+import { answerForDecision } from "@/lib/follow-up/minutes/store/decisions"
+import { issueMinutes, signMinutes, stepMinutes } from "@/lib/follow-up/minutes/store/issue"
+import { editHead, editOutline } from "@/lib/follow-up/minutes/store/outline"
+import { startMinutes } from "@/lib/follow-up/minutes/store/start"
+import { restoreVersion } from "@/lib/follow-up/minutes/store/text"
 import { timedAction } from "@/lib/platform/action"
 
 const again = () => refresh()

@@ -1,9 +1,9 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { printMeetingPapers } from "@/lib/small-meetings/store/print"
+import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"
 
-const print = runAside("lib/small-meetings/store/print", { printMeetingPapers })
+const print = runAside("lib/workflows/small-meetings/store/print", { printMeetingPapers })
 
 /** Seat chart, name cards and sign-in sheet of a small meeting in one PDF. */
 export const GET = route(

@@ -1,16 +1,16 @@
-import { recordHandOut } from "@/lib/audit/store"
-import { weeklyAsk } from "@/lib/documents/schema/weekly"
-import { weekAround, weeklyFile } from "@/lib/documents/store/weekly"
-import { mayTakeFiles } from "@/lib/events/policy"
+import { recordHandOut } from "@/lib/core/audit/store"
+import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { weekAround, weeklyFile } from "@/lib/session/documents/store/weekly"
+import { mayTakeFiles } from "@/lib/core/events/policy"
 import { disposition } from "@/lib/kernel/download-name"
 import { runAside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
-import { officeEntries } from "@/lib/today/queries/calendar"
+import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 
-const fileAside = runAside("lib/documents/store/weekly", { weeklyFile })
+const fileAside = runAside("lib/session/documents/store/weekly", { weeklyFile })
 
 /** 一周会议安排 as PDF or spreadsheet, as the reader may know it. */
 export const GET = route({}, async (request: Request) => {

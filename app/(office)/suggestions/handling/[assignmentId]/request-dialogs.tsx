@@ -4,8 +4,8 @@ import { useTranslations } from "next-intl"
 import { useId, useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
-import type { HandlingRequest } from "@/lib/replies/schema/handling"
-import { REPLY_LIMITS, type RequestKind } from "@/lib/replies/schema/kinds"
+import type { HandlingRequest } from "@/lib/deputies/replies/schema/handling"
+import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
 import { decideHandlingRequestAction, enterHandlingRequestAction } from "../actions"
 
 /** Enters a request that a unit has made on paper. */

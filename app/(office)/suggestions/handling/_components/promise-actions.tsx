@@ -1,5 +1,5 @@
-import { keptOn, yearToCarryInto } from "@/lib/replies/rules/state"
-import type { Handling, ReplyPromise } from "@/lib/replies/schema/handling"
+import { keptOn, yearToCarryInto } from "@/lib/deputies/replies/rules/state"
+import type { Handling, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { CarryDialog, ReportDialog } from "./promise-dialogs"
 
 /** What the desk can do with an open promise: enter a report, and carry it on. */

@@ -5,7 +5,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
-import type { PromiseReport, ReplyPromise } from "@/lib/replies/schema/handling"
+import type { PromiseReport, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { carryPromiseAction, enterPromiseReportAction } from "../actions"
 
 type Props = { assignmentId: string; promise: Pick<ReplyPromise, "id" | "text" | "dueOn" | "carriedTo">; today: string }

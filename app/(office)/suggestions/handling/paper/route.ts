@@ -1,10 +1,10 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { letterAsk, yearPaperAsk } from "@/lib/replies/schema/asks"
-import { printReply, printYearPaper } from "@/lib/replies/store/papers"
+import { letterAsk, yearPaperAsk } from "@/lib/deputies/replies/schema/asks"
+import { printReply, printYearPaper } from "@/lib/deputies/replies/store/papers"
 
-const printYear = runAside("lib/replies/store/papers", { printYearPaper })
+const printYear = runAside("lib/deputies/replies/store/papers", { printYearPaper })
 
 /** A 答复函, or a year's ledger, promises or report. */
 export const GET = route({ writes: true }, async (request: Request) => {

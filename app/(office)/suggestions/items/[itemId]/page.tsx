@@ -11,12 +11,12 @@ import { PlainTable } from "@/components/ui/plain-table"
 import { stampOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { withReplyGists } from "@/lib/replies/queries/gists"
-import { type DeskItem, deskItem } from "@/lib/suggestions/queries/pages"
-import { similarLines, unitProposals } from "@/lib/suggestions/queries/similar"
-import { deskLineOf } from "@/lib/suggestions/rules/desk-steps"
-import { fallsShort } from "@/lib/suggestions/rules/signers"
-import { shownParts } from "@/lib/suggestions/rules/text"
+import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
+import { type DeskItem, deskItem } from "@/lib/deputies/suggestions/queries/pages"
+import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
+import { deskLineOf } from "@/lib/deputies/suggestions/rules/desk-steps"
+import { fallsShort } from "@/lib/deputies/suggestions/rules/signers"
+import { shownParts } from "@/lib/deputies/suggestions/rules/text"
 import {
   countWords,
   numberWords,
@@ -26,8 +26,8 @@ import {
   titleWords,
   unitWords,
   type Words,
-} from "@/lib/suggestions/rules/words"
-import type { ItemKind, ItemText } from "@/lib/suggestions/schema/item"
+} from "@/lib/deputies/suggestions/rules/words"
+import type { ItemKind, ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { NameLink } from "../../../directory/_components/frame"
 import { DeskSteps } from "../../_components/desk-steps"
 import { SimilarLines } from "../../_components/similar-lines"

@@ -5,9 +5,9 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { dayOf } from "@/lib/kernel/zoned"
-import { APPROVER_ROLES } from "@/lib/visits/policy"
-import type { VisitDesk } from "@/lib/visits/queries/visit"
-import { approvedScope, outgrewApproval, visitMark } from "@/lib/visits/rules/approval"
+import { APPROVER_ROLES } from "@/lib/logistics/visits/policy"
+import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import { approvedScope, outgrewApproval, visitMark } from "@/lib/logistics/visits/rules/approval"
 import {
   askVisitApprovalAction,
   decideVisitAction,

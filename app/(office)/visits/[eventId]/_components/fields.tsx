@@ -1,6 +1,6 @@
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import type { Visit, VisitPerson } from "@/lib/visits/schema"
+import type { Visit, VisitPerson } from "@/lib/logistics/visits/schema"
 
 /** Who can be named for a row or a ride: the hosts, and the deputies of an inspection. Guests are always there. */
 export const attendeesOf = ({ kind, visitors, hosts }: Visit): readonly VisitPerson[] =>

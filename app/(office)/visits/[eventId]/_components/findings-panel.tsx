@@ -1,13 +1,13 @@
 import { useLocale, useTranslations } from "next-intl"
 import { unwaiveFindingAction, waiveFindingAction } from "@/app/(office)/events/[eventId]/actions"
-import { UnwaiveButton, WaiveButton } from "@/components/findings/waive-button"
-import { WaivedBy } from "@/components/findings/waived-by"
+import { UnwaiveButton, WaiveButton } from "@/components/core/findings/waive-button"
+import { WaivedBy } from "@/components/core/findings/waived-by"
 import { Badge } from "@/components/ui/badge"
 import { Panel } from "@/components/ui/panel"
-import { OFFICE_PRACTICE } from "@/lib/findings/schema"
+import { OFFICE_PRACTICE } from "@/lib/core/findings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
-import type { VisitDesk } from "@/lib/visits/queries/visit"
-import { findingText } from "@/lib/visits/queries/words"
+import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import { findingText } from "@/lib/logistics/visits/queries/words"
 
 /** What the rules find, each with its source. Nothing of a visit is published, so what blocks is said to block the approval. */
 export function VisitFindings({ desk: { event, findings, mayEdit } }: { desk: VisitDesk }) {

@@ -3,9 +3,9 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import type { VisitDesk } from "@/lib/visits/queries/visit"
-import { letterText } from "@/lib/visits/queries/words"
-import { LARGEST_LETTER_MB, LETTER_KINDS, MOST_VISIT_PEOPLE } from "@/lib/visits/schema"
+import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import { letterText } from "@/lib/logistics/visits/queries/words"
+import { LARGEST_LETTER_MB, LETTER_KINDS, MOST_VISIT_PEOPLE } from "@/lib/logistics/visits/schema"
 import { removeVisitLetterAction, saveVisitLetterAction } from "../../actions"
 
 type Props = { desk: VisitDesk; today: string }

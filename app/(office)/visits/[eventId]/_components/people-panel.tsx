@@ -1,14 +1,14 @@
 import { useTranslations } from "next-intl"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { SEXES } from "@/lib/people/schema/fields"
-import type { VisitDesk } from "@/lib/visits/queries/visit"
-import type { Side, VisitPerson } from "@/lib/visits/schema"
+import { SEXES } from "@/lib/core/people/schema/fields"
+import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { Side, VisitPerson } from "@/lib/logistics/visits/schema"
 import { addVisitPeopleAction, editVisitGuestAction, removeVisitPersonAction } from "../../actions"
 
 type Props = { desk: VisitDesk; side: Side }

@@ -2,8 +2,8 @@ import { getTranslations } from "next-intl/server"
 import { LineTable } from "@/app/(office)/follow-up/_components/line-table"
 import { LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
-import { mayKeepFollowUp, mayReadFollowUp } from "@/lib/follow-up/policy"
-import { linesOfSource } from "@/lib/follow-up/queries/item-page"
+import { mayKeepFollowUp, mayReadFollowUp } from "@/lib/follow-up/follow-up/policy"
+import { linesOfSource } from "@/lib/follow-up/follow-up/queries/item-page"
 import type { UserActor } from "@/lib/kernel/actor"
 
 /** What was promised on a visit, as follow-up items. */

@@ -1,6 +1,6 @@
 import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
 import { gonePage } from "@/app/p/[link]/document"
-import { standingLinkByToken } from "@/lib/directory/queries/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"

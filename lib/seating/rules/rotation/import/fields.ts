@@ -1,5 +1,5 @@
-import type { FieldSpec, Table } from "@/lib/sheets/sheet"
-import { textOf } from "@/lib/sheets/sheet"
+import type { FieldSpec, Table } from "@/lib/kernel/sheets/sheet"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 
 /** The possible columns of a list of earlier seats, in display order. */
 export const HISTORY_FIELDS = ["name", "group", "unit", "session", "row", "rows", "fromCentre"] as const

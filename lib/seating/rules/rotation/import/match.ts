@@ -1,6 +1,6 @@
-import { splitAnnotation } from "@/lib/names/rules/normalise"
-import type { Participant } from "@/lib/people/schema"
-import type { Candidate } from "@/lib/sheets/import"
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Candidate } from "@/lib/kernel/sheets/import"
 
 export type Match =
   | { readonly person: Participant }

@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { previewHolidayNotice } from "@/lib/holidays/queries"
-import { noticeAsk, removeNoticeAsk } from "@/lib/holidays/schema"
-import { enterHolidayNotice, removeHolidayNotice } from "@/lib/holidays/store"
+import { previewHolidayNotice } from "@/lib/workflows/holidays/queries"
+import { noticeAsk, removeNoticeAsk } from "@/lib/workflows/holidays/schema"
+import { enterHolidayNotice, removeHolidayNotice } from "@/lib/workflows/holidays/store"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 

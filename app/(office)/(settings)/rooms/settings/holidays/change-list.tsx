@@ -1,7 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
-import { shiftTime } from "@/lib/duty/rules/slots"
-import type { CalendarChanges, ChangedDeadline, EventChanges } from "@/lib/holidays/schema"
+import { shiftTime } from "@/lib/day/duty/rules/slots"
+import type { CalendarChanges, ChangedDeadline, EventChanges } from "@/lib/workflows/holidays/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayLabel } from "@/lib/kernel/zoned"
 

@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
-import { RuleFields } from "@/components/absence-rules/rule-fields"
+import { RuleFields } from "@/components/day/absence-rules/rule-fields"
 import { FormDialog } from "@/components/ui/action-form"
 import { Callout } from "@/components/ui/panel"
-import type { BodyHead } from "@/lib/directory/schema/body"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { bodyRulesAction } from "../../../actions"
 
 /** The absence rules that hold in every meeting of a body. */

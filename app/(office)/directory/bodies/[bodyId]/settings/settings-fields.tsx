@@ -1,9 +1,9 @@
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import type { BodySettings } from "@/lib/directory/schema/body"
-import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/events/schema"
-import { SHARES } from "@/lib/events/schema/shares"
+import type { BodySettings } from "@/lib/core/directory/schema/body"
+import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
+import { SHARES } from "@/lib/core/events/schema/shares"
 
 type Named = readonly { id: string; name: string }[]
 

@@ -11,8 +11,8 @@ import {
   returnAsk,
   saveElectionAsk,
   sheetAsk,
-} from "@/lib/votes/schema/election"
-import { annulVoteAsk, voteAsk } from "@/lib/votes/schema/vote"
+} from "@/lib/day/votes/schema/election"
+import { annulVoteAsk, voteAsk } from "@/lib/day/votes/schema/vote"
 import {
   announceElection,
   annulElection,
@@ -23,8 +23,8 @@ import {
   returnBallots,
   saveElection,
   typeSheet,
-} from "@/lib/votes/store/election"
-import { annulVote, recordVote } from "@/lib/votes/store/vote"
+} from "@/lib/day/votes/store/election"
+import { annulVote, recordVote } from "@/lib/day/votes/store/vote"
 
 export const recordVoteAction = timedAction("vote.create", voteAsk, recordVote, refresh)
 export const annulVoteAction = timedAction("vote.annul", annulVoteAsk, annulVote, refresh)

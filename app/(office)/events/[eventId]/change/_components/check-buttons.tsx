@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useEffect, useRef, useState } from "react"
-import { WordsDialog } from "@/components/itinerary/words-dialog"
+import { WordsDialog } from "@/components/session/itinerary/words-dialog"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { Outcome } from "@/lib/kernel/outcome"

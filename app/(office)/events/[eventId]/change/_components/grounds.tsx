@@ -1,5 +1,5 @@
 import { useTranslations } from "next-intl"
-import type { ChangeRecord } from "@/lib/late-change/schema/record"
+import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 
 /** Why somebody is away, and who approved it; nothing for other changes. */
 export function Grounds({ record: { reason, approvedBy } }: { record: ChangeRecord }) {

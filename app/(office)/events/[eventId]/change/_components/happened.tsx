@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
-import { isOfPlace } from "@/lib/late-change/schema"
+import { isOfPlace } from "@/lib/workflows/late-change/schema"
 import { JoinsFields, Options, TypedFields, type TypedWords } from "./happened-fields"
 import { PlaceFields } from "./place-fields"
 import type { ChangeDeskProps, Choice } from "./types"

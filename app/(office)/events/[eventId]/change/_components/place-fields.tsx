@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { WhatHappened } from "@/lib/late-change/schema"
+import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import { Options } from "./happened-fields"
 import type { Choice, PlaceChoices } from "./types"
 

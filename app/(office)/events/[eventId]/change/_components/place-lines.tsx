@@ -1,7 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import type { Locale } from "@/lib/kernel/locale"
-import { placeText } from "@/lib/late-change/rules/place-text"
-import type { HallLine, MeetingTouched, PlaceOf } from "@/lib/late-change/schema/lines"
+import { placeText } from "@/lib/workflows/late-change/rules/place-text"
+import type { HallLine, MeetingTouched, PlaceOf } from "@/lib/workflows/late-change/schema/lines"
 
 type Moved = MeetingTouched & { readonly was: PlaceOf; readonly is: PlaceOf }
 type Props = {

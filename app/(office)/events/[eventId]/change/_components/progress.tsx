@@ -9,7 +9,7 @@ import { startPolling } from "@/components/ui/live/polling"
 import { Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import { textIn } from "@/lib/kernel/worded"
-import type { ProgressLine } from "@/lib/late-change/schema/progress"
+import type { ProgressLine } from "@/lib/workflows/late-change/schema/progress"
 import { useSeveral } from "./use-several"
 
 /** Milliseconds between two looks. */

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import type { ChangeRecord } from "@/lib/late-change/schema/record"
+import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { AnswerAreas } from "./answer-areas"
 import { Area } from "./area"
 import { PlaceLines } from "./place-lines"

@@ -1,8 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
-import { seatWords } from "@/lib/itineraries/rules/change-words"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import type { ChangeRecord } from "@/lib/late-change/schema/record"
+import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { StripView } from "./row-strip"
 
 type Card = ChangeRecord["seats"][number]["cards"][number]

@@ -2,11 +2,11 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
-import { seatWords } from "@/lib/itineraries/rules/change-words"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import type { ChangeAsk } from "@/lib/late-change/schema"
-import type { SeatsLine } from "@/lib/late-change/schema/lines"
+import type { ChangeAsk } from "@/lib/workflows/late-change/schema"
+import type { SeatsLine } from "@/lib/workflows/late-change/schema/lines"
 import { Area } from "./area"
 import { StripView } from "./row-strip"
 

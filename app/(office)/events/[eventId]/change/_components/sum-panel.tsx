@@ -2,12 +2,12 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
-import { WordsDialog } from "@/components/itinerary/words-dialog"
+import { WordsDialog } from "@/components/session/itinerary/words-dialog"
 import { Button } from "@/components/ui/button"
 import { useList } from "@/components/ui/use-list"
 import { textIn } from "@/lib/kernel/worded"
-import type { ChangePreview } from "@/lib/late-change/queries/desk"
-import { byTitle } from "@/lib/late-change/rules/by-title"
+import type { ChangePreview } from "@/lib/workflows/late-change/queries/desk"
+import { byTitle } from "@/lib/workflows/late-change/rules/by-title"
 
 type Props = {
   lines: ChangePreview["lines"]

@@ -1,8 +1,8 @@
 import type { z } from "zod"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { ChangePreview } from "@/lib/late-change/queries/desk"
-import type { ChangeAsk, confirmChangeAsk, undoChangeAsk, WhatHappened } from "@/lib/late-change/schema"
-import type { Confirmed } from "@/lib/late-change/store/confirm"
+import type { ChangePreview } from "@/lib/workflows/late-change/queries/desk"
+import type { ChangeAsk, confirmChangeAsk, undoChangeAsk, WhatHappened } from "@/lib/workflows/late-change/schema"
+import type { Confirmed } from "@/lib/workflows/late-change/store/confirm"
 
 type Action<S extends z.ZodType, T> = (ask: z.input<S>) => Promise<Outcome<T>>
 type ConfirmAction = Action<typeof confirmChangeAsk, Confirmed>
@@ -37,7 +37,7 @@ export type ChangeDeskProps = {
   /** Null also when there is no such person, seat or room. */
   preview: ChangePreview | null
   said: PlaceWords
-  /** The parts of the event leave can be for, as in lib/presence (`leavePart`). */
+  /** The parts of the event leave can be for, as in lib/core/presence (`leavePart`). */
   scopes: readonly Choice[]
   categories: readonly Choice[]
   groups: readonly Choice[]

@@ -1,5 +1,5 @@
 import { useList } from "@/components/ui/use-list"
-import type { Several } from "@/lib/late-change/schema/lines"
+import type { Several } from "@/lib/workflows/late-change/schema/lines"
 
 /** The values of a message that names the first of several people. */
 export function useSeveral(): (people: Several) => { count: number; names: string; more: string } {

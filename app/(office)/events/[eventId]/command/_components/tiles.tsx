@@ -1,11 +1,11 @@
 "use client"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { PhaseBadge } from "@/components/meeting-state/phase-badge"
+import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { useList } from "@/components/ui/use-list"
-import type { BoardMeeting, CommandNews } from "@/lib/command-board/schema"
+import type { BoardMeeting, CommandNews } from "@/lib/workflows/command-board/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 
 /** `when`: the clock time of an instant in minutes, with its day unless that is today. */

@@ -1,4 +1,4 @@
-import { commandNews } from "@/lib/command-board/queries/board"
+import { commandNews } from "@/lib/workflows/command-board/queries/board"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { jsonAnswer } from "@/lib/platform/json-answer"

@@ -1,9 +1,9 @@
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { CostDesk } from "@/lib/costs/queries/costs"
-import { dailyFen, quotaOn } from "@/lib/costs/rules/quotas"
-import { MEETING_CLASSES } from "@/lib/costs/schema"
+import type { CostDesk } from "@/lib/logistics/costs/queries/costs"
+import { dailyFen, quotaOn } from "@/lib/logistics/costs/rules/quotas"
+import { MEETING_CLASSES } from "@/lib/logistics/costs/schema"
 import { saveCostAccountAction } from "../actions"
 import { useYuan, YuanField } from "./money"
 

@@ -4,7 +4,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { type CostItem, type CostPart, MEETING_PARTS } from "@/lib/costs/schema"
+import { type CostItem, type CostPart, MEETING_PARTS } from "@/lib/logistics/costs/schema"
 import { removeCostItemAction, saveCostItemAction } from "../actions"
 import { useYuan, YuanField } from "./money"
 

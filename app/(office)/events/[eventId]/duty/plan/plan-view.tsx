@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { TellingButton } from "@/components/notices/telling"
+import { TellingButton } from "@/components/core/notices/telling"
 import { FormDialog } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
@@ -8,12 +8,12 @@ import { TextField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { DutyDesk } from "@/lib/duty/queries"
-import { dutyFor, rosterProposal } from "@/lib/duty/queries"
-import { monthAround, monthAsked, rosterPath } from "@/lib/duty/rules/places"
-import { monthOfShift, rosterLines } from "@/lib/duty/rules/slots"
-import type { DutyRole, RosterWish } from "@/lib/duty/schema"
-import { DUTY_ROLES, rosterWish } from "@/lib/duty/schema"
+import type { DutyDesk } from "@/lib/day/duty/queries"
+import { dutyFor, rosterProposal } from "@/lib/day/duty/queries"
+import { monthAround, monthAsked, rosterPath } from "@/lib/day/duty/rules/places"
+import { monthOfShift, rosterLines } from "@/lib/day/duty/rules/slots"
+import type { DutyRole, RosterWish } from "@/lib/day/duty/schema"
+import { DUTY_ROLES, rosterWish } from "@/lib/day/duty/schema"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { runAside } from "@/lib/platform/aside"
@@ -27,7 +27,7 @@ import { Ledgers, RosterTable } from "../tables"
 
 type Props = { eventId: string; asked: Record<string, unknown> }
 
-const propose = runAside("lib/duty/queries", { rosterProposal })
+const propose = runAside("lib/day/duty/queries", { rosterProposal })
 
 async function Proposal({ desk, wish }: { desk: DutyDesk; wish: RosterWish }) {
   const { event, facts } = desk

@@ -2,9 +2,9 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useToCall } from "@/components/notices/telling"
+import { useToCall } from "@/components/core/notices/telling"
 import { ActionButton } from "@/components/ui/action-form"
-import type { AllocationScope } from "@/lib/lodging/schema/asks"
+import type { AllocationScope } from "@/lib/logistics/lodging/schema/asks"
 import { useWaysBack } from "../_components/ways-back"
 import { adoptAllocationAction } from "../actions"
 

@@ -6,10 +6,10 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { allocationProposal } from "@/lib/lodging/queries/desk"
-import { groupNamer } from "@/lib/lodging/queries/group-name"
-import { explainer, floorsOfGroups } from "@/lib/lodging/rules/explain"
-import { lodgingWords, roomNamer } from "@/lib/lodging/rules/words"
+import { allocationProposal } from "@/lib/logistics/lodging/queries/desk"
+import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
+import { explainer, floorsOfGroups } from "@/lib/logistics/lodging/rules/explain"
+import { lodgingWords, roomNamer } from "@/lib/logistics/lodging/rules/words"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -21,7 +21,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("lodging"))("allocate") }
 }
 
-const propose = runAside("lib/lodging/queries/desk", { allocationProposal })
+const propose = runAside("lib/logistics/lodging/queries/desk", { allocationProposal })
 
 export default async function AllocatePage(props: LodgingPageProps) {
   const desk = await deskOf(props)

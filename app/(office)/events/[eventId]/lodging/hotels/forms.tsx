@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import { type Hotel, type HotelRoom, LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "@/lib/lodging/schema"
+import { type Hotel, type HotelRoom, LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "@/lib/logistics/lodging/schema"
 
 export function HotelFields({ hotel }: { hotel?: Hotel }) {
   const t = useTranslations("lodging")

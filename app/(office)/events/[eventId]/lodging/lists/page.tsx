@@ -2,8 +2,8 @@ import { getTranslations } from "next-intl/server"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { lodgedOf } from "@/lib/lodging/rules/nights"
-import { LODGING_PAPERS, type LodgingPaper } from "@/lib/lodging/schema/asks"
+import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
+import { LODGING_PAPERS, type LodgingPaper } from "@/lib/logistics/lodging/schema/asks"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
 
 export async function generateMetadata() {

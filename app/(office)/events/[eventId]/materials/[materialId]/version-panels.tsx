@@ -4,9 +4,9 @@ import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
-import type { MaterialDesk } from "@/lib/materials/queries/materials"
-import { currentVersion, hasReached, isReadable } from "@/lib/materials/rules/standing"
-import { MATERIAL_LIMITS, type Material } from "@/lib/materials/schema"
+import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
+import { currentVersion, hasReached, isReadable } from "@/lib/day/materials/rules/standing"
+import { MATERIAL_LIMITS, type Material } from "@/lib/day/materials/schema"
 import { clock } from "@/lib/platform/clock"
 import {
   attachMaterialFileAction,

@@ -2,12 +2,12 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { issueLink, linkTokensFor, revokeLink } from "@/lib/accounts/store/links"
-import { idInput } from "@/lib/events/schema"
+import { issueLink, linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
+import { idInput } from "@/lib/core/events/schema"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction } from "@/lib/platform/action"
-import { personAsk } from "@/lib/privacy/schema"
-import { erasePerson } from "@/lib/privacy/store/erase"
+import { personAsk } from "@/lib/workflows/privacy/schema"
+import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 
 const onePerson = z.object({ eventId: idInput, participationId: idInput })
 

@@ -5,7 +5,7 @@ import { useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
-import type { PersonAsk } from "@/lib/privacy/schema"
+import type { PersonAsk } from "@/lib/workflows/privacy/schema"
 import { erasePersonAction } from "./actions"
 
 type Line = { readonly id: string; readonly at: string; readonly who: string; readonly what: string }

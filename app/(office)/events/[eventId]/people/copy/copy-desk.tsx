@@ -8,7 +8,7 @@ import { Button } from "@/components/ui/button"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import type { CopySources } from "@/lib/people/queries/copy-sources"
+import type { CopySources } from "@/lib/core/people/queries/copy-sources"
 import { copyParticipantsAction } from "../actions"
 
 /** Selects another event and the people to copy from it. */

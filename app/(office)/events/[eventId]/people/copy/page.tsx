@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { copySources } from "@/lib/people/queries/copy-sources"
+import { copySources } from "@/lib/core/people/queries/copy-sources"
 import { requireActor } from "@/lib/platform/auth"
 import { CopyDesk } from "./copy-desk"
 

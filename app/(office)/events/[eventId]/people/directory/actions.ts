@@ -7,10 +7,10 @@ import {
   settleOffersAsk,
   takeBodyAsk,
   takePersonsAsk,
-} from "@/lib/directory/schema/asks"
-import { bodyFromEvent, setEventBody, takeBody, takePersons } from "@/lib/directory/store/event-people"
+} from "@/lib/core/directory/schema/asks"
+import { bodyFromEvent, setEventBody, takeBody, takePersons } from "@/lib/core/directory/store/event-people"
 import { timedAction } from "@/lib/platform/action"
-import { takeOffers } from "@/lib/small-meetings/store/take-offers"
+import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 
 export const takeBodyAction = timedAction("directory.take_body", takeBodyAsk, takeBody, refresh)
 export const takePersonsAction = timedAction("directory.take_persons", takePersonsAsk, takePersons, refresh)

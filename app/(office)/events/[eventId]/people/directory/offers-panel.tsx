@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { ActionForm } from "@/components/ui/action-form"
 import { CheckField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
-import type { NamedOffer } from "@/lib/directory/queries/offers"
-import type { MemberPlace } from "@/lib/directory/schema/body"
+import type { NamedOffer } from "@/lib/core/directory/queries/offers"
+import type { MemberPlace } from "@/lib/core/directory/schema/body"
 import { settleOffersAction } from "./actions"
 
 type Props = { eventId: string; offers: readonly NamedOffer[]; small: boolean }

@@ -2,13 +2,13 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { PersonPicker } from "@/components/directory/person-picker"
+import { PersonPicker } from "@/components/core/directory/person-picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { useToast } from "@/components/ui/toasts"
-import { CATEGORIES } from "@/lib/people/schema"
+import { CATEGORIES } from "@/lib/core/people/schema"
 import { takeBodyAction, takePersonsAction } from "./actions"
 
 type Props = {

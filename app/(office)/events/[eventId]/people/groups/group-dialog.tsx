@@ -6,7 +6,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import { GROUP_KINDS, type GroupInput, type GroupRow } from "@/lib/people/schema"
+import { GROUP_KINDS, type GroupInput, type GroupRow } from "@/lib/core/people/schema"
 import { createGroupAction, updateGroupAction } from "../actions"
 
 /** A delegation or work group: new, or renamed. */

@@ -2,7 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { groupListFor } from "@/lib/people/queries/groups"
+import { groupListFor } from "@/lib/core/people/queries/groups"
 import { requireActor } from "@/lib/platform/auth"
 import { GroupDesk } from "./group-desk"
 

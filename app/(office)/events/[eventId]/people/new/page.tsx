@@ -1,9 +1,9 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
-import { mayEditArea } from "@/lib/events/policy"
-import { eventFor } from "@/lib/events/queries/access"
-import { groupsOf } from "@/lib/people/queries/participants"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { groupsOf } from "@/lib/core/people/queries/participants"
 import { requireActor } from "@/lib/platform/auth"
 import { EditPerson } from "../edit-person"
 

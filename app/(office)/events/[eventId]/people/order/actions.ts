@@ -1,8 +1,8 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { sortAsAsk, strokesAsk } from "@/lib/people/schema/name-order"
-import { setSortAs, setStrokes } from "@/lib/people/store/name-order"
+import { sortAsAsk, strokesAsk } from "@/lib/core/people/schema/name-order"
+import { setSortAs, setStrokes } from "@/lib/core/people/store/name-order"
 import { formAction } from "@/lib/platform/action"
 
 export const setStrokesAction = formAction("people.strokes", strokesAsk, setStrokes, () => refresh())

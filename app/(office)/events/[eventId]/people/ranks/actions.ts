@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
-import { ranksAsk } from "@/lib/start/schema"
-import { saveRanks } from "@/lib/start/store/people"
+import { ranksAsk } from "@/lib/workflows/start/schema"
+import { saveRanks } from "@/lib/workflows/start/store/people"
 
 export const saveRanksAction = formAction("people.ranks", ranksAsk, saveRanks, refresh)

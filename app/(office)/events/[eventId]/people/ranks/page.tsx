@@ -5,7 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { requireActor } from "@/lib/platform/auth"
-import { rankListFor } from "@/lib/start/queries/guide"
+import { rankListFor } from "@/lib/workflows/start/queries/guide"
 import { RanksForm } from "./ranks-form"
 
 export async function generateMetadata(): Promise<Metadata> {

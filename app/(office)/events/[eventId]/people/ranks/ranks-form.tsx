@@ -7,7 +7,7 @@ import { ActionForm } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { RankLine } from "@/lib/start/queries/guide"
+import type { RankLine } from "@/lib/workflows/start/queries/guide"
 import { saveRanksAction } from "./actions"
 
 type Props = {

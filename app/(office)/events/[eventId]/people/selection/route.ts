@@ -1,5 +1,5 @@
-import { selectableFor } from "@/lib/people/queries/roster"
-import { rosterView } from "@/lib/people/schema/roster-view"
+import { selectableFor } from "@/lib/core/people/queries/roster"
+import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

@@ -1,12 +1,12 @@
 import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { type SheetEditing, StepForm } from "@/components/run-sheet/sheet-forms"
+import { type SheetEditing, StepForm } from "@/components/day/run-sheet/sheet-forms"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import { sentenceText } from "@/lib/kernel/sentence"
-import type { SheetGround } from "@/lib/run-sheet/rules/fields"
-import type { ScriptGap } from "@/lib/run-sheet/rules/gaps"
+import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
+import type { ScriptGap } from "@/lib/day/run-sheet/rules/gaps"
 
 type Props = {
   gaps: readonly ScriptGap[]

@@ -1,10 +1,10 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { applyArrangementAsk, undoArrangementAsk } from "@/lib/arrangement/schema/wishes"
-import { applyArrangement } from "@/lib/arrangement/store/apply"
-import { undoArrangement } from "@/lib/arrangement/store/undo"
-import { changePlan } from "@/lib/conflicts/store/change-plan"
+import { applyArrangementAsk, undoArrangementAsk } from "@/lib/schedule/arrangement/schema/wishes"
+import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
+import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { formAction } from "@/lib/platform/action"
 
 /** Judged by the rules that refuse saving when all of it stands. Taking back restores what was, whatever it was. */

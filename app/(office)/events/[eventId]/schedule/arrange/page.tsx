@@ -3,20 +3,20 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { type ArrangementDesk, arrangementDesk } from "@/lib/arrangement/queries/desk"
+import { type ArrangementDesk, arrangementDesk } from "@/lib/schedule/arrangement/queries/desk"
 import {
   ARRANGE_WHAT,
   type ArrangeForm,
   type ArrangeWhat,
   usualFor,
   usualHours,
-} from "@/lib/arrangement/rules/from-plan/asked"
-import { inConflict, placeable } from "@/lib/arrangement/rules/from-plan/candidates"
-import { eventDays } from "@/lib/events/rules/event-days"
+} from "@/lib/schedule/arrangement/rules/from-plan/asked"
+import { inConflict, placeable } from "@/lib/schedule/arrangement/rules/from-plan/candidates"
+import { eventDays } from "@/lib/core/events/rules/event-days"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, minuteOfDay, momentLabel } from "@/lib/kernel/zoned"
-import { openPart } from "@/lib/people/rules/open-part"
+import { openPart } from "@/lib/core/people/rules/open-part"
 import { requireActor } from "@/lib/platform/auth"
 import { ArrangeDesk } from "./_components/arrange-desk"
 import { UndoNote } from "./_components/undo-note"

@@ -2,16 +2,16 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { idInput } from "@/lib/events/schema"
-import { encodedPreview, importAny } from "@/lib/meetings/store/import-any"
+import { idInput } from "@/lib/core/events/schema"
+import { encodedPreview, importAny } from "@/lib/core/meetings/store/import-any"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/sheets/import"
+import { importChoices } from "@/lib/kernel/sheets/import"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 
-const preview = runAside("lib/meetings/store/import-any", { encodedPreview })
-const confirm = runAside("lib/meetings/store/import-any", { importAny }, { writes: true })
+const preview = runAside("lib/core/meetings/store/import-any", { encodedPreview })
+const confirm = runAside("lib/core/meetings/store/import-any", { importAny }, { writes: true })
 const bytesOf = async (file: File) => ({
   name: file.name.slice(0, 200),
   bytes: new Uint8Array(await file.arrayBuffer()),

@@ -1,10 +1,10 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { Choosing } from "@/components/import-wizard/types"
+import type { Choosing } from "@/components/core/import-wizard/types"
 import { Callout, Panel } from "@/components/ui/panel"
 import { messageWith } from "@/lib/kernel/sentence"
-import type { ProgrammeAside as Aside } from "@/lib/meetings/store/import-programme"
+import type { ProgrammeAside as Aside } from "@/lib/core/meetings/store/import-programme"
 import { RoomLine } from "./room-line"
 
 const SHOWN = 50

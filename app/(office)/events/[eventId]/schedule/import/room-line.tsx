@@ -2,10 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useId, useState } from "react"
-import type { Choosing } from "@/components/import-wizard/types"
+import type { Choosing } from "@/components/core/import-wizard/types"
 import { Button } from "@/components/ui/button"
 import { inputClass } from "@/components/ui/field"
-import type { ProgrammeAside } from "@/lib/meetings/store/import-programme"
+import type { ProgrammeAside } from "@/lib/core/meetings/store/import-programme"
 
 type Props = {
   room: ProgrammeAside["rooms"][number]

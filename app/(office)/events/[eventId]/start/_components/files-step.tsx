@@ -2,9 +2,9 @@
 
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { GivenFileContext } from "@/components/import-wizard/given-file"
-import { FilesDrop } from "@/components/start/files-drop"
-import { useDroppedFiles } from "@/components/start/use-dropped-files"
+import { GivenFileContext } from "@/components/core/import-wizard/given-file"
+import { FilesDrop } from "@/components/workflows/start/files-drop"
+import { useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Callout, Panel } from "@/components/ui/panel"

@@ -2,10 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { OwnerSelect } from "@/components/tasks/owner-select"
+import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
-import type { Guide } from "@/lib/start/queries/guide"
+import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { addStaffAction, nameOwnersAction } from "../actions"
 import { Step } from "./step"
 

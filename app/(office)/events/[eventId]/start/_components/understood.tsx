@@ -1,6 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import { Link } from "@/components/ui/link"
-import type { Guide } from "@/lib/start/queries/guide"
+import type { Guide } from "@/lib/workflows/start/queries/guide"
 
 /** What the event holds of people, meetings and rooms, each with the way to it; or which list is still missing. */
 export async function Understood({ guide }: { guide: Guide }) {

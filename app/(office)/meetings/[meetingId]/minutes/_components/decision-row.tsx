@@ -1,15 +1,15 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import { HowCounted } from "@/components/office/how-counted"
+import { HowCounted } from "@/components/core/office/how-counted"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
-import { itemPath } from "@/lib/follow-up/schema/item"
+import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { listed } from "@/lib/kernel/listed"
-import type { ShownDecision } from "@/lib/minutes/queries/choices"
+import type { ShownDecision } from "@/lib/follow-up/minutes/queries/choices"
 import { minutesDecisionAction } from "../actions"
 import { CHOICE_LISTS } from "./choice-lists"
 

@@ -4,8 +4,8 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
-import type { MinutesDesk } from "@/lib/minutes/queries/minutes"
-import { LONGEST } from "@/lib/minutes/schema/minutes"
+import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
+import { LONGEST } from "@/lib/follow-up/minutes/schema/minutes"
 import { minutesOutlineAction } from "../actions"
 
 type Props = {

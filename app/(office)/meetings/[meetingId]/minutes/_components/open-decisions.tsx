@@ -2,9 +2,9 @@ import { useLocale, useTranslations } from "next-intl"
 import { ItemBadge } from "@/components/follow-up/state-badge"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
-import type { Ledger } from "@/lib/follow-up/rules/figures"
-import { firstDueText, lampText } from "@/lib/follow-up/rules/words"
-import { itemPath } from "@/lib/follow-up/schema/item"
+import type { Ledger } from "@/lib/follow-up/follow-up/rules/figures"
+import { firstDueText, lampText } from "@/lib/follow-up/follow-up/rules/words"
+import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 
 /** The decisions of the series that are still followed up, as the ledger has them today. */
 export function OpenDecisions({ day, lines }: Ledger) {

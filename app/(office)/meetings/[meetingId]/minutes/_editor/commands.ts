@@ -1,6 +1,6 @@
 import { type Command, TextSelection } from "prosemirror-state"
-import { sentenceAround } from "@/lib/minutes/rules/sentence"
-import type { BlockKind } from "@/lib/minutes/schema/text"
+import { sentenceAround } from "@/lib/follow-up/minutes/rules/sentence"
+import type { BlockKind } from "@/lib/follow-up/minutes/schema/text"
 import { kindOf } from "./document"
 
 /** Gives the selected paragraphs a kind. */

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { newNonce } from "@/components/ui/live/nonce"
-import { type TextSave, textSave } from "@/lib/minutes/schema/text"
+import { type TextSave, textSave } from "@/lib/follow-up/minutes/schema/text"
 
 /** Where typing waits until the server has it. */
 export type KeptSaves = {

@@ -1,4 +1,4 @@
-import type { BlockKind } from "@/lib/minutes/schema/text"
+import type { BlockKind } from "@/lib/follow-up/minutes/schema/text"
 
 const LABELLED =
   "my-1.5 border-l-4 px-3 py-1 before:block before:font-semibold before:text-xs before:content-[attr(data-label)]"

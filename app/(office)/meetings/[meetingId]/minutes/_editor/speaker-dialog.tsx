@@ -6,7 +6,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { PickBox } from "@/components/ui/pick-box"
 import { forgetTypedWork } from "@/components/ui/typed-work"
-import type { Speaker } from "@/lib/minutes/rules/speakers"
+import type { Speaker } from "@/lib/follow-up/minutes/rules/speakers"
 
 const OFFERED = 12
 

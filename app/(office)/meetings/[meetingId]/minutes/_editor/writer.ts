@@ -1,6 +1,6 @@
 import { newNonce } from "@/components/ui/live/nonce"
 import type { Refusal } from "@/lib/kernel/outcome"
-import { changesBetween, fitsItem, withChanges } from "@/lib/minutes/rules/merge"
+import { changesBetween, fitsItem, withChanges } from "@/lib/follow-up/minutes/rules/merge"
 import {
   type Block,
   MINUTES_LIMITS,
@@ -8,7 +8,7 @@ import {
   type Synced,
   syncAnswer,
   type TextSave,
-} from "@/lib/minutes/schema/text"
+} from "@/lib/follow-up/minutes/schema/text"
 import type { KeptSaves } from "./kept-saves"
 
 /** The editor of one item, as far as saving needs it. */

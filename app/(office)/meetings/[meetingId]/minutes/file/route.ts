@@ -1,6 +1,6 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { minutesFileAsk } from "@/lib/minutes/schema/minutes"
-import { printMinutes } from "@/lib/minutes/store/files"
+import { minutesFileAsk } from "@/lib/follow-up/minutes/schema/minutes"
+import { printMinutes } from "@/lib/follow-up/minutes/store/files"
 import { route } from "@/lib/platform/route"
 
 export const GET = route(

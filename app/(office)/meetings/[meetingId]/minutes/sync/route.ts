@@ -1,5 +1,5 @@
-import { syncAsk } from "@/lib/minutes/schema/text"
-import { syncMinutes } from "@/lib/minutes/store/text"
+import { syncAsk } from "@/lib/follow-up/minutes/schema/text"
+import { syncMinutes } from "@/lib/follow-up/minutes/store/text"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"

@@ -1,5 +1,5 @@
 import { useTranslations } from "next-intl"
-import type { ComparedBlock, ComparedPiece } from "@/lib/minutes/rules/compare"
+import type { ComparedBlock, ComparedPiece } from "@/lib/follow-up/minutes/rules/compare"
 import { BLOCK_LOOKS } from "../_editor/looks"
 
 const Piece = ({ how, text }: ComparedPiece) =>

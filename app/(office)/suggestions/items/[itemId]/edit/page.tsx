@@ -6,9 +6,9 @@ import { enumerated } from "@/lib/kernel/listed"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { deskForm } from "@/lib/suggestions/queries/pages"
-import { textMark } from "@/lib/suggestions/rules/text"
-import { ITEM_KINDS } from "@/lib/suggestions/schema/item"
+import { deskForm } from "@/lib/deputies/suggestions/queries/pages"
+import { textMark } from "@/lib/deputies/suggestions/rules/text"
+import { ITEM_KINDS } from "@/lib/deputies/suggestions/schema/item"
 import { ItemForm } from "../../../_components/item-form"
 
 export async function generateMetadata() {

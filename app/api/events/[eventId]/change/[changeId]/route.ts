@@ -1,5 +1,5 @@
-import { changesOf } from "@/lib/late-change/queries/desk"
-import { progressOf } from "@/lib/late-change/queries/progress"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

@@ -1,10 +1,10 @@
-import { documentAsk } from "@/lib/documents/schema"
-import { printDocument } from "@/lib/documents/store/print"
+import { documentAsk } from "@/lib/session/documents/schema"
+import { printDocument } from "@/lib/session/documents/store/print"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 import { answerWith } from "../answer"
 
-const print = runAside("lib/documents/store/print", { printDocument })
+const print = runAside("lib/session/documents/store/print", { printDocument })
 
 /** One document of an event. See documentAsk for what can be asked. */
 export const GET = route(

@@ -1,6 +1,6 @@
-import { absencePaperAsk } from "@/lib/absence-rules/schema/asks"
-import { printAbsences } from "@/lib/absence-rules/store/papers"
+import { absencePaperAsk } from "@/lib/day/absence-rules/schema/asks"
+import { printAbsences } from "@/lib/day/absence-rules/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(absencePaperAsk, runAside("lib/absence-rules/store/papers", { printAbsences }))
+export const GET = paperRoute(absencePaperAsk, runAside("lib/day/absence-rules/store/papers", { printAbsences }))

@@ -1,5 +1,5 @@
-import { bulletinFileAsk } from "@/lib/minutes/schema/minutes"
-import { printBulletin } from "@/lib/minutes/store/files"
+import { bulletinFileAsk } from "@/lib/follow-up/minutes/schema/minutes"
+import { printBulletin } from "@/lib/follow-up/minutes/store/files"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(bulletinFileAsk, printBulletin)

@@ -1,5 +1,5 @@
-import { costPaperAsk } from "@/lib/costs/schema/asks"
-import { printCosts } from "@/lib/costs/store/papers"
+import { costPaperAsk } from "@/lib/logistics/costs/schema/asks"
+import { printCosts } from "@/lib/logistics/costs/store/papers"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(costPaperAsk, printCosts)

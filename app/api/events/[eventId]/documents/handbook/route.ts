@@ -1,6 +1,6 @@
-import { handbookAsk } from "@/lib/handbook/schema"
-import { printHandbook } from "@/lib/handbook/store/print"
+import { handbookAsk } from "@/lib/workflows/handbook/schema"
+import { printHandbook } from "@/lib/workflows/handbook/store/print"
 import { runAside } from "@/lib/platform/aside"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(handbookAsk, runAside("lib/handbook/store/print", { printHandbook }))
+export const GET = paperRoute(handbookAsk, runAside("lib/workflows/handbook/store/print", { printHandbook }))

@@ -1,4 +1,4 @@
-import { troublePaperAsk } from "@/lib/incidents/schema"
-import { printTrouble } from "@/lib/incidents/store/papers"
+import { troublePaperAsk } from "@/lib/day/incidents/schema"
+import { printTrouble } from "@/lib/day/incidents/store/papers"
 import { paperRoute } from "../answer"
 export const GET = paperRoute(troublePaperAsk, printTrouble)

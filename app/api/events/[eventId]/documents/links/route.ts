@@ -1,10 +1,10 @@
-import { linksAsk } from "@/lib/documents/schema/links"
-import { handOutLinks } from "@/lib/documents/store/links"
+import { linksAsk } from "@/lib/session/documents/schema/links"
+import { handOutLinks } from "@/lib/session/documents/store/links"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 import { answerWith } from "../answer"
 
-const handOut = runAside("lib/documents/store/links", { handOutLinks })
+const handOut = runAside("lib/session/documents/store/links", { handOutLinks })
 
 /** 专属链接 to hand out, by delegation. */
 export const GET = route(

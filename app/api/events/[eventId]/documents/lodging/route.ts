@@ -1,4 +1,4 @@
-import { lodgingPaperAsk } from "@/lib/lodging/schema/asks"
-import { printLodging } from "@/lib/lodging/store/paper"
+import { lodgingPaperAsk } from "@/lib/logistics/lodging/schema/asks"
+import { printLodging } from "@/lib/logistics/lodging/store/paper"
 import { paperRoute } from "../answer"
 export const GET = paperRoute(lodgingPaperAsk, printLodging)

@@ -1,5 +1,5 @@
-import { materialPaperAsk } from "@/lib/materials/schema/asks"
-import { printMaterials } from "@/lib/materials/store/print"
+import { materialPaperAsk } from "@/lib/day/materials/schema/asks"
+import { printMaterials } from "@/lib/day/materials/store/print"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(materialPaperAsk, printMaterials)

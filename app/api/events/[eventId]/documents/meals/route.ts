@@ -1,5 +1,5 @@
-import { mealPaperAsk } from "@/lib/meals/schema/asks"
-import { printMeals } from "@/lib/meals/store/paper"
+import { mealPaperAsk } from "@/lib/logistics/meals/schema/asks"
+import { printMeals } from "@/lib/logistics/meals/store/paper"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(mealPaperAsk, printMeals)

@@ -1,5 +1,5 @@
-import { pollPaperAsk } from "@/lib/polls/schema/asks"
-import { printPoll } from "@/lib/polls/store/papers"
+import { pollPaperAsk } from "@/lib/deputies/polls/schema/asks"
+import { printPoll } from "@/lib/deputies/polls/store/papers"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(pollPaperAsk, printPoll)

@@ -1,9 +1,9 @@
-import { reprintStale } from "@/lib/documents/store/reprint"
+import { reprintStale } from "@/lib/session/documents/store/reprint"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 import { answerWith } from "../answer"
 
-const reprint = runAside("lib/documents/store/reprint", { reprintStale })
+const reprint = runAside("lib/session/documents/store/reprint", { reprintStale })
 
 /** Everything that changed since it was printed, as one zip. */
 export const GET = route(

@@ -1,5 +1,5 @@
-import { votePaperAsk } from "@/lib/votes/schema/paper"
-import { printVoting } from "@/lib/votes/store/papers"
+import { votePaperAsk } from "@/lib/day/votes/schema/paper"
+import { printVoting } from "@/lib/day/votes/store/papers"
 import { paperRoute } from "../answer"
 
 export const GET = paperRoute(votePaperAsk, printVoting)

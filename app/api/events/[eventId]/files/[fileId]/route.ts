@@ -1,12 +1,12 @@
-import { recordHandOutOnce } from "@/lib/audit/store"
-import { incidentPhotoFor } from "@/lib/incidents/queries"
+import { recordHandOutOnce } from "@/lib/core/audit/store"
+import { incidentPhotoFor } from "@/lib/day/incidents/queries"
 import { disposition } from "@/lib/kernel/download-name"
 import { nameByContent } from "@/lib/kernel/file-ending"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
-import { taskFileFor } from "@/lib/tasks/queries/tasks"
-import { pictureType } from "@/lib/tasks/rules/task"
+import { taskFileFor } from "@/lib/session/tasks/queries/tasks"
+import { pictureType } from "@/lib/session/tasks/rules/task"
 
 /** What was handed in with a task or an incident, recorded once an hour. Pictures are shown; anything else is only saved. */
 export const GET = route(

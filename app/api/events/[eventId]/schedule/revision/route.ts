@@ -1,4 +1,4 @@
-import { scheduleRevisionFor } from "@/lib/meetings/queries/revision"
+import { scheduleRevisionFor } from "@/lib/core/meetings/queries/revision"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

@@ -1,7 +1,7 @@
 import { copiesPage, syncCopies } from "@/app/copies-route"
 import { OFFLINE_DOOR, offlineGone } from "@/app/offline-route"
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { numberedFor } from "@/lib/materials/queries/copy-desk"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { numberedFor } from "@/lib/day/materials/queries/copy-desk"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../../../document"
 

@@ -1,4 +1,4 @@
-import { pictureFor } from "@/lib/materials/store/picture"
+import { pictureFor } from "@/lib/day/materials/store/picture"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ link: string; materialId: string }> }

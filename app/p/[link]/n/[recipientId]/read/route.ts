@@ -1,5 +1,5 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { markRead } from "@/lib/notices/store/read"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { markRead } from "@/lib/core/notices/store/read"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
 

@@ -1,20 +1,20 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Fragment } from "react"
-import { paperAddress } from "@/components/documents/paper-address"
+import { paperAddress } from "@/components/session/documents/paper-address"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
 import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { Counting, RoundBadges } from "@/components/votes/counting"
-import { mayKeepRegister } from "@/lib/attendance/policy"
+import { Counting, RoundBadges } from "@/components/day/votes/counting"
+import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData, type Sentence, sentenceText } from "@/lib/kernel/sentence"
-import { electedTo, rulesOf } from "@/lib/votes/rules/candidates"
-import { faultRefusal } from "@/lib/votes/rules/count"
-import { countingStage, type ElectionCount, electionCount } from "@/lib/votes/rules/double-entry"
-import { electionProblems, electionWarnings, writeInWarnings } from "@/lib/votes/rules/eligibility"
-import { rehearsedRounds } from "@/lib/votes/rules/rehearsal"
-import { papersOf, resultTable } from "@/lib/votes/rules/reports"
+import { electedTo, rulesOf } from "@/lib/day/votes/rules/candidates"
+import { faultRefusal } from "@/lib/day/votes/rules/count"
+import { countingStage, type ElectionCount, electionCount } from "@/lib/day/votes/rules/double-entry"
+import { electionProblems, electionWarnings, writeInWarnings } from "@/lib/day/votes/rules/eligibility"
+import { rehearsedRounds } from "@/lib/day/votes/rules/rehearsal"
+import { papersOf, resultTable } from "@/lib/day/votes/rules/reports"
 import {
   ballotsSentence,
   electionSheet,
@@ -22,8 +22,8 @@ import {
   postTitle,
   roundTitle,
   winningSentences,
-} from "@/lib/votes/rules/sentences"
-import type { KeptElection } from "@/lib/votes/schema/election"
+} from "@/lib/day/votes/rules/sentences"
+import type { KeptElection } from "@/lib/day/votes/schema/election"
 import { recountBoxAction, typeSheetAction } from "../actions"
 import { askOf, type ElectionProps, ElectionSteps } from "./election-steps"
 

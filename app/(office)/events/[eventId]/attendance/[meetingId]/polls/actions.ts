@@ -2,17 +2,17 @@
 
 import { refresh } from "next/cache"
 import { timedAction } from "@/lib/platform/action"
-import { followProjectsAsk, pollSheetAsk, savePollAsk } from "@/lib/polls/schema/asks"
+import { followProjectsAsk, pollSheetAsk, savePollAsk } from "@/lib/deputies/polls/schema/asks"
 import {
   announcePoll,
   issuePollBallots,
   recountPollBox,
   returnPollBallots,
   typePollSheet,
-} from "@/lib/polls/store/count"
-import { annulPoll, approvePoll, deletePoll, followPoll, savePoll } from "@/lib/polls/store/poll"
-import { followProjects } from "@/lib/polls/store/projects"
-import { annulElectionAsk, boxAsk, issueAsk, oneElection, returnAsk } from "@/lib/votes/schema/election"
+} from "@/lib/deputies/polls/store/count"
+import { annulPoll, approvePoll, deletePoll, followPoll, savePoll } from "@/lib/deputies/polls/store/poll"
+import { followProjects } from "@/lib/deputies/polls/store/projects"
+import { annulElectionAsk, boxAsk, issueAsk, oneElection, returnAsk } from "@/lib/day/votes/schema/election"
 
 export const savePollAction = timedAction("poll.save", savePollAsk, savePoll, refresh)
 export const approvePollAction = timedAction("poll.approve", oneElection, approvePoll, refresh)

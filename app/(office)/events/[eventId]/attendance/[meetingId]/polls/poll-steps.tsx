@@ -1,11 +1,11 @@
 import { useTranslations } from "next-intl"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
-import { AnnulDialog, IssueDialog, ReturnDialog } from "@/components/votes/round-dialogs"
+import { AnnulDialog, IssueDialog, ReturnDialog } from "@/components/day/votes/round-dialogs"
 import type { UserActor } from "@/lib/kernel/actor"
-import type { Polling } from "@/lib/polls/queries/page"
-import { pollResult, termsToFollow } from "@/lib/polls/rules/result"
-import type { KeptPoll } from "@/lib/polls/schema/poll"
-import type { OneElection } from "@/lib/votes/schema/election"
+import type { Polling } from "@/lib/deputies/polls/queries/page"
+import { pollResult, termsToFollow } from "@/lib/deputies/polls/rules/result"
+import type { KeptPoll } from "@/lib/deputies/polls/schema/poll"
+import type { OneElection } from "@/lib/day/votes/schema/election"
 import {
   announcePollAction,
   annulPollAction,

@@ -1,6 +1,6 @@
 import { copiesPage, syncCopies } from "@/app/copies-route"
 import { OFFLINE_DOOR, offlineGone } from "@/app/offline-route"
-import { numberedFor, type OneMaterial } from "@/lib/materials/queries/copy-desk"
+import { numberedFor, type OneMaterial } from "@/lib/day/materials/queries/copy-desk"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

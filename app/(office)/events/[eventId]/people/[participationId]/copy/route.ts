@@ -1,13 +1,13 @@
-import { auditWords } from "@/lib/audit/queries/words"
-import { recordHandOut } from "@/lib/audit/store"
+import { auditWords } from "@/lib/core/audit/queries/words"
+import { recordHandOut } from "@/lib/core/audit/store"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { heldAbout } from "@/lib/privacy/queries/held"
-import { wholePersonFor } from "@/lib/privacy/queries/person"
+import { heldAbout } from "@/lib/workflows/privacy/queries/held"
+import { wholePersonFor } from "@/lib/workflows/privacy/queries/person"
 
 type Params = { params: Promise<{ eventId: string; participationId: string }> }
 

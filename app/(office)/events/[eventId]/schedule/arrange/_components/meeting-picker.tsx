@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
-import type { MeetingPlan } from "@/lib/meetings/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 
 /** Selects meetings, with a search by title. */
 export function MeetingPicker({

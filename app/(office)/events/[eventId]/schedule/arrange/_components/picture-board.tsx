@@ -1,8 +1,8 @@
 "use client"
 
-import { lanesOf, type ScheduledMeeting } from "@/components/schedule/board-geometry"
+import { lanesOf, type ScheduledMeeting } from "@/components/schedule/board/board-geometry"
 import { classNames } from "@/components/ui/class-names"
-import type { OutsideHold } from "@/lib/conflicts/schema"
+import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
 
 const LANE = 26
 const HATCH = "repeating-linear-gradient(45deg, #dad5cb 0 3px, transparent 3px 8px)"

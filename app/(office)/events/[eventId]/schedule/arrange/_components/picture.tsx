@@ -1,12 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { dayWindow, ofDay } from "@/components/schedule/board-geometry"
-import { planAfter } from "@/lib/arrangement/rules/from-plan/back"
-import type { ProposedMove } from "@/lib/arrangement/schema/wishes"
-import { findConflicts } from "@/lib/conflicts/rules/conflicts"
-import { blockedMeetings } from "@/lib/conflicts/rules/meetings-in"
-import type { ConflictPlan } from "@/lib/conflicts/schema"
+import { dayWindow, ofDay } from "@/components/schedule/board/board-geometry"
+import { planAfter } from "@/lib/schedule/arrangement/rules/from-plan/back"
+import type { ProposedMove } from "@/lib/schedule/arrangement/schema/wishes"
+import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
+import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { PictureBoard } from "./picture-board"
 import type { ArrangeDay } from "./types"
 

@@ -1,4 +1,4 @@
-import type { RoomDto } from "@/lib/venues/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 
 /** Rooms by venue, in the office's order. */
 export function byVenue(rooms: readonly RoomDto[]): { id: string; name: string; rooms: RoomDto[] }[] {

@@ -1,7 +1,7 @@
-import { descend } from "@/lib/arrangement/rules/descend"
-import { repair } from "@/lib/arrangement/rules/fewest/repair"
-import { conflictOf } from "@/lib/arrangement/rules/impossible/stuck"
-import { type Search, search } from "@/lib/arrangement/rules/search"
+import { descend } from "@/lib/schedule/arrangement/rules/descend"
+import { repair } from "@/lib/schedule/arrangement/rules/fewest/repair"
+import { conflictOf } from "@/lib/schedule/arrangement/rules/impossible/stuck"
+import { type Search, search } from "@/lib/schedule/arrangement/rules/search"
 import type { ArrangeAsk, ArrangeNews } from "./types"
 
 /** Milliseconds of one slice, and of the pause in between. Short on the page, which must stay responsive. */

@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import type { Stuck } from "@/lib/arrangement/schema/wishes"
+import type { Stuck } from "@/lib/schedule/arrangement/schema/wishes"
 import type { Run } from "./types"
 import type { MoveWords } from "./use-move-words"
 

@@ -1,16 +1,16 @@
 import type { z } from "zod"
-import type { Asked } from "@/lib/arrangement/rules/from-plan/asked"
-import type { Loss } from "@/lib/arrangement/rules/from-plan/candidates"
-import type { ProposalEffect } from "@/lib/arrangement/rules/from-plan/effect"
-import type { MoveReason } from "@/lib/arrangement/rules/from-plan/reasons"
-import type { ArrangeConflict, Arranged, Assignment, Problem } from "@/lib/arrangement/schema"
+import type { Asked } from "@/lib/schedule/arrangement/rules/from-plan/asked"
+import type { Loss } from "@/lib/schedule/arrangement/rules/from-plan/candidates"
+import type { ProposalEffect } from "@/lib/schedule/arrangement/rules/from-plan/effect"
+import type { MoveReason } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
+import type { ArrangeConflict, Arranged, Assignment, Problem } from "@/lib/schedule/arrangement/schema"
 import type {
   applyArrangementAsk,
   PlanProblem,
   ProposedMove,
   undoArrangementAsk,
-} from "@/lib/arrangement/schema/wishes"
-import type { ConflictPlan } from "@/lib/conflicts/schema"
+} from "@/lib/schedule/arrangement/schema/wishes"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>

@@ -2,12 +2,12 @@
 
 import { useEffect, useRef, useState } from "react"
 import type { Engine } from "@/components/ui/worker-engine"
-import { isRepair } from "@/lib/arrangement/rules/fewest/repair"
-import type { Asked } from "@/lib/arrangement/rules/from-plan/asked"
-import { placesOfNow } from "@/lib/arrangement/rules/from-plan/back"
-import { problemOf } from "@/lib/arrangement/rules/from-plan/problem"
-import type { Assignment } from "@/lib/arrangement/schema"
-import type { PublishedPlace } from "@/lib/arrangement/schema/wishes"
+import { isRepair } from "@/lib/schedule/arrangement/rules/fewest/repair"
+import type { Asked } from "@/lib/schedule/arrangement/rules/from-plan/asked"
+import { placesOfNow } from "@/lib/schedule/arrangement/rules/from-plan/back"
+import { problemOf } from "@/lib/schedule/arrangement/rules/from-plan/problem"
+import type { Assignment } from "@/lib/schedule/arrangement/schema"
+import type { PublishedPlace } from "@/lib/schedule/arrangement/schema/wishes"
 import { engineFor } from "./engine"
 import type { ArrangeAsk, ArrangeNews, Run } from "./types"
 

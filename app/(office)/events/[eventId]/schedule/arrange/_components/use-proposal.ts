@@ -1,11 +1,11 @@
 "use client"
 
 import { useDeferredValue, useMemo } from "react"
-import { movesOf } from "@/lib/arrangement/rules/from-plan/back"
-import { findingsAbout as aboutOf, proposalEffect } from "@/lib/arrangement/rules/from-plan/effect"
-import { moveReasons, withoutNeedless } from "@/lib/arrangement/rules/from-plan/reasons"
-import { keepTogether } from "@/lib/arrangement/rules/from-plan/settle"
-import type { ProposedMove } from "@/lib/arrangement/schema/wishes"
+import { movesOf } from "@/lib/schedule/arrangement/rules/from-plan/back"
+import { findingsAbout as aboutOf, proposalEffect } from "@/lib/schedule/arrangement/rules/from-plan/effect"
+import { moveReasons, withoutNeedless } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
+import { keepTogether } from "@/lib/schedule/arrangement/rules/from-plan/settle"
+import type { ProposedMove } from "@/lib/schedule/arrangement/schema/wishes"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Proposal, Run } from "./types"
 

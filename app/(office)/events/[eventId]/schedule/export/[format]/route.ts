@@ -1,18 +1,18 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { z } from "zod"
-import { recordHandOut } from "@/lib/audit/store"
-import { EXPORTED, exportedPlan } from "@/lib/itineraries/queries/export"
-import { outgoingOf } from "@/lib/itineraries/rules/outgoing"
+import { recordHandOut } from "@/lib/core/audit/store"
+import { EXPORTED, exportedPlan } from "@/lib/session/itineraries/queries/export"
+import { outgoingOf } from "@/lib/session/itineraries/rules/outgoing"
 import {
   EXPORT_COLUMNS,
   EXPORT_FORMATS,
   type ExportFormat,
   exportText,
   scheduleSheet,
-} from "@/lib/itineraries/templates/exports"
+} from "@/lib/session/itineraries/templates/exports"
 import { disposition } from "@/lib/kernel/download-name"
 import type { Locale } from "@/lib/kernel/locale"
-import { kindLabels } from "@/lib/meetings/queries/kind-labels"
+import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { ConstraintBoard } from "@/components/seat-constraints/constraint-board"
+import { ConstraintBoard } from "@/components/seating/seat-constraints/constraint-board"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"

@@ -3,7 +3,7 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { approveRelease } from "@/lib/publishing/store/release"
+import { approveRelease } from "@/lib/workflows/publishing/store/release"
 import {
   checkReleaseAsk,
   decideReleaseAsk,

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
-import { PrintButton } from "@/components/tasks/print-button"
+import { PrintButton } from "@/components/session/tasks/print-button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Provisional } from "@/components/ui/provisional"
@@ -8,8 +8,8 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { provisionalYearsIn, tasksOfPerson } from "@/lib/tasks/queries/tasks"
-import { isOverdue } from "@/lib/tasks/rules/key-tasks"
+import { provisionalYearsIn, tasksOfPerson } from "@/lib/session/tasks/queries/tasks"
+import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 
 type Props = { params: Promise<{ eventId: string; participationId: string }> }
 

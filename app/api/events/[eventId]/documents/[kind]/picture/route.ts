@@ -1,5 +1,5 @@
-import { documentAsk } from "@/lib/documents/schema"
-import { pictureOfDocument } from "@/lib/documents/store/picture"
+import { documentAsk } from "@/lib/session/documents/schema"
+import { pictureOfDocument } from "@/lib/session/documents/store/picture"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
 import { runAside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
@@ -8,7 +8,7 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
 import { fileAnswer, refusalAnswer } from "../../answer"
 
-const draw = runAside("lib/documents/store/picture", { pictureOfDocument })
+const draw = runAside("lib/session/documents/store/picture", { pictureOfDocument })
 
 /** A picture of the first page of a document, asked for like the document itself. 204: there is nothing to print. */
 export const GET = route(

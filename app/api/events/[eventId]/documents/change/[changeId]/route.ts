@@ -1,9 +1,9 @@
-import { printChange } from "@/lib/late-change/store/papers"
+import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 import { answerWith } from "../../answer"
 
-const print = runAside("lib/late-change/store/papers", { printChange })
+const print = runAside("lib/workflows/late-change/store/papers", { printChange })
 
 /** The papers of one late change, as one PDF. */
 export const GET = route(

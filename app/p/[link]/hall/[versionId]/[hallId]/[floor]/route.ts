@@ -1,6 +1,6 @@
-import { delegateByToken } from "@/lib/accounts/store/delegates"
-import { publishedHall } from "@/lib/itineraries/queries/published-hall"
-import { hallDrawing } from "@/lib/itineraries/rules/mini-map"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
+import { hallDrawing } from "@/lib/session/itineraries/rules/mini-map"
 import { route } from "@/lib/platform/route"
 
 type Params = { link: string; versionId: string; hallId: string; floor: string }

@@ -1,7 +1,7 @@
 import { fileAnswer, refusalAnswer } from "@/app/api/events/[eventId]/documents/answer"
-import { delegateByToken } from "@/lib/accounts/store/delegates"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
-import { handOutOwnLetter } from "@/lib/letters/store/files"
+import { handOutOwnLetter } from "@/lib/session/letters/store/files"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
 

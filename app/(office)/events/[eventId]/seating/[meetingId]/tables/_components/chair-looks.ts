@@ -1,4 +1,4 @@
-import { matchesKey } from "@/lib/names/rules/search"
+import { matchesKey } from "@/lib/core/names/rules/search"
 import type { ChairLook } from "./chair"
 import type { TableScene } from "./use-table-scene"
 

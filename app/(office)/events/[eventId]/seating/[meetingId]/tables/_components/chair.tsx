@@ -2,7 +2,7 @@
 
 import { memo } from "react"
 import { classNames } from "@/components/ui/class-names"
-import { groupColour } from "@/lib/venues/rules/group-colours"
+import { groupColour } from "@/lib/core/venues/rules/group-colours"
 import { CHAIR } from "./round-places"
 
 export type ChairLook = {

@@ -2,7 +2,7 @@
 
 import { useId, useState } from "react"
 import { inputClass } from "@/components/ui/field"
-import { matchesKey } from "@/lib/names/rules/search"
+import { matchesKey } from "@/lib/core/names/rules/search"
 import type { SeatingPerson } from "@/lib/seating/schema"
 import { useTableWords } from "./use-words"
 

@@ -1,4 +1,4 @@
-import { GroupSwatch } from "@/components/seat-map/group-swatch"
+import { GroupSwatch } from "@/components/seating/seat-map/group-swatch"
 import type { SeatingGroup } from "@/lib/seating/schema"
 
 /** The colours of the delegations, and the mark of the host's place. */

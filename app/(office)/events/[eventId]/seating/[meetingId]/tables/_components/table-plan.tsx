@@ -3,7 +3,7 @@
 import { useState } from "react"
 import { useAddressChoice } from "@/components/ui/use-address-choice"
 import type { SentPlan } from "@/lib/seating/rules/sent-plan"
-import type { Undoable } from "@/lib/undo-steps/schema"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
 import { chairLooks } from "./chair-looks"
 import { TableDialogs } from "./table-dialogs"
 import { TableHead } from "./table-head"

@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import type { SeatingActions } from "@/components/seat-editor/types"
+import type { SeatingActions } from "@/components/seating/seat-editor/types"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { TablePerson, TableSettings, TableWish, tableSettingsAsk } from "@/lib/seating/schema/table"
 

@@ -1,9 +1,9 @@
 "use client"
 
-import { useLive } from "@/components/seat-editor/use-live"
-import { useSteps } from "@/components/seat-editor/use-steps"
+import { useLive } from "@/components/seating/seat-editor/use-live"
+import { useSteps } from "@/components/seating/seat-editor/use-steps"
 import type { SeatingPlanDto, SeatMove } from "@/lib/seating/schema"
-import type { Undoable } from "@/lib/undo-steps/schema"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { TableActions } from "./types"
 
 /**

@@ -1,0 +1,107 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { Badge } from "@/components/ui/badge"
+import { Button } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
+import { Scroller } from "@/components/ui/scroller"
+import type { OrderedPerson } from "@/lib/core/people/queries/name-order"
+import { SortAsDialog } from "./sort-as-dialog"
+import type { SetSortAs } from "./stated"
+
+/** The list in its current order with numbers. Each line links to the explanation of its position. */
+export function OrderList({
+  eventId,
+  people,
+  from,
+  previous,
+  mayEdit,
+  address,
+  setSortAs,
+}: {
+  eventId: string
+  people: readonly OrderedPerson[]
+  /** The number of people before this page, and the last of them. */
+  from: number
+  previous: Pick<OrderedPerson, "id"> | null
+  mayEdit: boolean
+  /** The page's URL with its other choices, to which a pair is added. */
+  address: string
+  setSortAs: SetSortAs
+}) {
+  const t = useTranslations("names.page")
+  const [asking, setAsking] = useState<OrderedPerson | null>(null)
+  return (
+    <>
+      <Scroller label={t("list")}>
+        <table className="phone-rows sheet-table">
+          <thead>
+            <tr>
+              <th scope="col" className="w-14">
+                {t("number")}
+              </th>
+              <th scope="col">{t("name")}</th>
+              <th scope="col">{t("group")}</th>
+              <th scope="col">
+                <span className="sr-only">{t("why")}</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {people.map((person, index) => {
+              const before = index === 0 ? previous : people[index - 1]
+              return (
+                <tr key={person.id}>
+                  <td className="text-ink-2 tabular-nums max-sm:w-7">{from + index + 1}</td>
+                  <td>
+                    <span className="font-medium text-[15px]">{person.listedName}</span>
+                    <span className="ml-2 inline-flex flex-wrap gap-1 align-middle">
+                      {person.spelling ? <Badge tone="blue">{t("by", { spelling: person.spelling })}</Badge> : null}
+                      {person.unknown ? (
+                        <Badge tone="amber" mark>
+                          {t("unknown", { characters: person.unknown })}
+                        </Badge>
+                      ) : null}
+                      {person.addedLater ? (
+                        <Badge tone="amber" mark>
+                          {t("later")}
+                        </Badge>
+                      ) : null}
+                    </span>
+                  </td>
+                  <td className="text-ink-2">{person.groupShortName || person.groupName}</td>
+                  <td className="ml-auto whitespace-nowrap text-right">
+                    {before ? (
+                      <Link
+                        href={`${address}a=${before.id}&b=${person.id}`}
+                        aria-label={t("whyOf", { name: person.listedName })}
+                        className="text-[14px] text-blue no-underline hover:underline"
+                      >
+                        {t("why")}
+                      </Link>
+                    ) : null}
+                    {mayEdit ? (
+                      <Button
+                        size="sm"
+                        tone="quiet"
+                        className="ml-2"
+                        aria-label={t("sortAsOf", { name: person.listedName })}
+                        onClick={() => setAsking(person)}
+                      >
+                        {t("sortAs")}
+                      </Button>
+                    ) : null}
+                  </td>
+                </tr>
+              )
+            })}
+          </tbody>
+        </table>
+      </Scroller>
+      {asking ? (
+        <SortAsDialog eventId={eventId} person={asking} save={setSortAs} onClose={() => setAsking(null)} />
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,57 @@
+import type { z } from "zod"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
+import type { ShownReach } from "@/lib/core/notices/rules/reach"
+import type { enterAnswerAsk, noticeInput, remindAsk, retryMailAsk } from "@/lib/core/notices/schema"
+import type { SentNotice } from "@/lib/core/notices/store/create"
+import type { Reminded } from "@/lib/core/notices/store/remind"
+import type { Standing } from "@/lib/core/presence/rules/answer"
+import type { decideAsk } from "@/lib/core/presence/schema"
+
+type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
+
+export type EnterAction = Action<typeof enterAnswerAsk>
+export type DecideAction = Action<typeof decideAsk>
+export type RemindAction = Action<typeof remindAsk, Reminded>
+export type RetryAction = Action<typeof retryMailAsk, { readonly count: number }>
+export type SendAction = Action<typeof noticeInput, SentNotice>
+
+/** A receipt as listed, with formatted times. */
+export type ListedReceipt = Pick<
+  ReceiptRow,
+  | "recipientId"
+  | "participationId"
+  | "name"
+  | "groupName"
+  | "duty"
+  | "phone"
+  | "reason"
+  | "substituteName"
+  | "substitutePost"
+  | "substitutePhone"
+  | "enteredBy"
+  | "decisionNote"
+  | "represented"
+> & {
+  reach: ShownReach
+  standing: Standing
+  read: string
+  answered: string
+  late: boolean
+  oldVersion: number | null
+  /** Leave from parts of the event, as sentences. */
+  leave: readonly string[]
+}
+
+/** Null: people without a group. */
+export type NamedGroup = { readonly id: string | null; readonly name: string }
+
+/** Something a person asks for, as a sentence. `mine`: the reader entered it, and somebody else has to decide. */
+export type ListedRequest = {
+  id: string
+  name: string
+  groupName: string
+  text: string
+  marks: readonly string[]
+  mine: boolean
+}

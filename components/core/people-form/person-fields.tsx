@@ -1,0 +1,74 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
+import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people/schema"
+import { FIELD_NAMES, type FieldName, fieldOf, NEEDS_FIELDS } from "@/lib/core/people/schema/fields"
+import { FieldChoices, isChosen } from "./field-choices"
+
+/** The sections of the form: the person, the role in this event, and needs, which are personal data. */
+export const FORM_PARTS = {
+  person: FIELD_NAMES.filter((field) => fieldOf(field).owner === "person"),
+  role: FIELD_NAMES.filter((field) => fieldOf(field).owner !== "person" && fieldOf(field).open),
+  needs: NEEDS_FIELDS,
+} as const
+
+type Props = {
+  fields: readonly FieldName[]
+  draft: Draft
+  /** Fields whose value was refused. */
+  wrong: readonly string[]
+  groups: readonly GroupRow[]
+  change: (field: keyof ParticipantInput, typed: Typed) => void
+}
+
+/** The controls for these fields, as defined in the table of fields: text lines, then ticks, then long texts. */
+export function PersonFields({ fields, draft, wrong, groups, change }: Props) {
+  const t = useTranslations("people")
+  const bad = useTranslations("refusals")("bad_input")
+  const ofKind = (...kinds: string[]) => fields.filter((field) => kinds.includes(fieldOf(field).kind))
+  const ticks = ofKind("tick")
+  const common = (field: FieldName) => ({
+    label: t(`fields.${field}`),
+    value: String(draft[inputOf(field)]),
+    error: wrong.includes(inputOf(field)) ? bad : undefined,
+    onChange: (event: { target: { value: string } }) => change(inputOf(field), event.target.value),
+  })
+  return (
+    <div className="grid gap-3 sm:grid-cols-2">
+      {ofKind("line", "number", "choice").map((field) => {
+        const { kind, limit, keyboard } = fieldOf(field)
+        return isChosen(field) ? (
+          <SelectField key={field} {...common(field)}>
+            <FieldChoices field={field} value={common(field).value} groups={groups} />
+          </SelectField>
+        ) : (
+          <TextField
+            key={field}
+            {...common(field)}
+            maxLength={limit}
+            inputMode={kind === "number" ? "numeric" : keyboard}
+            required={field === "name"}
+            autoComplete="off"
+          />
+        )
+      })}
+      {ticks.length > 0 ? (
+        <div className="flex flex-wrap gap-x-6 sm:col-span-2">
+          {ticks.map((field) => (
+            <CheckField
+              key={field}
+              label={t(`fields.${field}`)}
+              checked={draft[inputOf(field)] === true}
+              onChange={(event) => change(inputOf(field), event.target.checked)}
+            />
+          ))}
+        </div>
+      ) : null}
+      {ofKind("paragraph").map((field) => (
+        <TextAreaField key={field} {...common(field)} className="sm:col-span-2" maxLength={fieldOf(field).limit} />
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,97 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
+import { Button, LinkButton } from "@/components/ui/button"
+import { Panel } from "@/components/ui/panel"
+import { useAction } from "@/components/ui/use-action"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
+import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
+import { FORM_PARTS, PersonFields } from "./person-fields"
+
+type Props = {
+  eventId: string
+  person: RosterRow | null
+  groups: readonly GroupRow[]
+  save: (id: string | null, input: ParticipantInput) => Promise<Outcome<object>>
+  remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
+}
+
+/** The form to add, change or delete a person of the event. */
+export function PersonForm({ eventId, person, groups, save, remove }: Props) {
+  const t = useTranslations("people")
+  const router = useRouter()
+  const [draft, setDraft] = useState(() => draftOf(person))
+  const [wrong, setWrong] = useState<readonly string[]>([])
+  const [asking, setAsking] = useState(false)
+  const list = `/events/${eventId}/people`
+  const saving = useAction((input: ParticipantInput) => save(person?.id ?? null, input), {
+    done: (saved) => t("kept" in saved && saved.kept ? "form.savedKept" : "form.saved", { name: String(draft.name) }),
+  })
+  const removing = useAction(remove ?? (async () => ({ ok: true as const, value: { removed: 0 } })), {
+    done: ({ removed }) => t("remove.done", { count: removed }),
+    onDone: () => router.push(list),
+  })
+  const change = (field: keyof Draft, typed: Typed) => setDraft((now) => ({ ...now, [field]: typed }))
+  const submit = async (another: boolean) => {
+    const parsed = participantInput.safeParse(sentOf(draft))
+    setWrong(parsed.success ? [] : parsed.error.issues.map(({ path }) => path.join(".")))
+    if (!parsed.success) return
+    const outcome = await saving.run(parsed.data)
+    if (!outcome?.ok) return
+    if (another) {
+      const { category, groupId } = draft
+      setDraft({ ...draftOf(null), category, groupId })
+    } else router.push(list)
+  }
+  const part = { draft, wrong, groups, change }
+  return (
+    <form
+      method="post"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault()
+        void submit(false)
+      }}
+      className="flex max-w-4xl flex-col gap-4"
+    >
+      <Panel title={t("form.person")} aside={t("form.personLead")} padded>
+        <PersonFields fields={FORM_PARTS.person} {...part} />
+      </Panel>
+      <Panel title={t("form.role")} padded>
+        <PersonFields fields={FORM_PARTS.role} {...part} />
+      </Panel>
+      <Panel title={t("form.needs")} padded>
+        <PersonFields fields={FORM_PARTS.needs} {...part} />
+      </Panel>
+      <div className="flex flex-wrap gap-2">
+        <Button type="submit" tone="primary" busy={saving.busy}>
+          {t("form.save")}
+        </Button>
+        {person ? null : (
+          <Button busy={saving.busy} onClick={() => void submit(true)}>
+            {t("form.saveAnother")}
+          </Button>
+        )}
+        <LinkButton href={list}>{t("form.back")}</LinkButton>
+        {person && remove ? (
+          <Button tone="danger" className="sm:ml-auto" onClick={() => setAsking(true)}>
+            {t("form.remove")}
+          </Button>
+        ) : null}
+      </div>
+      {person ? (
+        <RemoveDialog
+          open={asking}
+          people={[person]}
+          busy={removing.busy}
+          onClose={() => setAsking(false)}
+          onConfirm={() => void removing.run({ eventId, ids: [person.id] })}
+        />
+      ) : null}
+    </form>
+  )
+}

@@ -1,0 +1,82 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { type KeyboardEvent, useRef, useState } from "react"
+import { FieldChoices, isChosen } from "@/components/core/people-form/field-choices"
+import { readTyped, typedOf } from "@/lib/core/people/rules/typed-value"
+import {
+  type GroupRow,
+  groupKindOf,
+  inputOf,
+  type ParticipantPatch,
+  participantPatch,
+  type RosterRow,
+} from "@/lib/core/people/schema"
+import { type FieldName, fieldOf } from "@/lib/core/people/schema/fields"
+
+type Props = {
+  row: RosterRow
+  field: FieldName
+  groups: readonly GroupRow[]
+  /** `patch` null: nothing changed. */
+  onDone: (patch: ParticipantPatch | null, move: "stay" | "down") => void
+}
+
+/** An edited cell: Enter saves and moves down, leaving the cell saves, Escape cancels. */
+export function CellEditor({ row, field, groups, onDone }: Props) {
+  const t = useTranslations("people")
+  const before = String(typedOf(field, row))
+  const [text, setText] = useState(before)
+  const [wrong, setWrong] = useState(false)
+  // Moving to another cell also triggers a blur, which must not save again.
+  const ended = useRef(false)
+  const end = (patch: ParticipantPatch | null, move: "stay" | "down") => {
+    if (ended.current) return
+    ended.current = true
+    onDone(patch, move)
+  }
+  const finish = (move: "stay" | "down") => {
+    if (text === before) return end(null, move)
+    const parsed = participantPatch.safeParse({ [inputOf(field)]: readTyped(field, text) })
+    if (parsed.success) end(parsed.data, move)
+    else setWrong(true)
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    event.stopPropagation()
+    if (event.key === "Escape") end(null, "stay")
+    else if (event.key === "Enter") {
+      event.preventDefault()
+      finish("down")
+    }
+  }
+  const common = {
+    "aria-label": t("table.editCell", { name: row.displayName, field: t(`fields.${field}`) }),
+    "aria-invalid": wrong || undefined,
+    value: text,
+    onKeyDown,
+    onBlur: () => (wrong ? end(null, "stay") : finish("stay")),
+    autoFocus: true,
+    className:
+      "w-full min-w-20 rounded-sm border border-blue bg-white px-1 py-0.5 text-[14px] aria-[invalid=true]:border-seal",
+  }
+  if (isChosen(field)) {
+    const kind = groupKindOf(row.category)
+    const usual = groups.filter((group) => group.kind === kind || group.id === row.groupId)
+    return (
+      <select {...common} onChange={(event) => setText(event.target.value)}>
+        <FieldChoices field={field} value={text} groups={usual} />
+      </select>
+    )
+  }
+  return (
+    <input
+      {...common}
+      onFocus={(event) => event.target.select()}
+      inputMode={fieldOf(field).kind === "number" ? "numeric" : fieldOf(field).keyboard}
+      onChange={(event) => {
+        setText(event.target.value)
+        setWrong(false)
+      }}
+    />
+  )
+}

@@ -1,0 +1,49 @@
+import type { Translator } from "next-intl"
+import type { ReactNode } from "react"
+import { fieldText } from "@/lib/core/people/rules/field-text"
+import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
+import type { RosterRow } from "@/lib/core/people/schema"
+
+/** The messages of people. Passed down, because creating a translator per cell is slow. */
+type Words = Translator<"people">
+
+/** A short text for the needs of a person. */
+export function needsText(row: RosterRow, t: Words): ReactNode {
+  const words = [
+    fieldText("diet", row.diet, t),
+    row.wheelchair ? t("need.wheelchair") : "",
+    row.nearExit ? t("need.nearExit") : "",
+    row.companions > 0 ? t("need.companions", { count: row.companions }) : "",
+  ].filter(Boolean)
+  return <span title={row.remark || undefined}>{words.length > 0 ? words.join(" · ") : row.remark}</span>
+}
+
+/** The content of a cell that is not being edited. */
+export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactNode {
+  switch (column) {
+    case "listNumber":
+      return row.listNumber > 0 ? <span className="text-ink-2">{row.listNumber}</span> : null
+    case "name":
+      return (
+        <>
+          <span className="font-medium">{row.displayName}</span>
+          {row.missingGlyphs.length > 0 ? (
+            <span
+              className="ml-1 text-[13px] text-amber"
+              title={t("table.missingGlyphs", { chars: row.missingGlyphs.join("") })}
+            >
+              ▲<span className="sr-only">{t("table.missingGlyphs", { chars: row.missingGlyphs.join("") })}</span>
+            </span>
+          ) : null}
+        </>
+      )
+    case "category":
+      return t(`category.${row.category}`)
+    case "rank":
+      return row.rank
+    case "needs":
+      return needsText(row, t)
+    default:
+      return row[column]
+  }
+}

@@ -1,0 +1,66 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { Button } from "@/components/ui/button"
+import { useAction } from "@/components/ui/use-action"
+import type { GroupRow } from "@/lib/core/people/schema"
+import { BulkDialog } from "./bulk-dialog"
+import { RemoveDialog } from "./remove-dialog"
+import type { PeopleActions } from "./types"
+import type { useChosen } from "./use-chosen"
+
+type Props = {
+  eventId: string
+  chosen: ReturnType<typeof useChosen>
+  groups: readonly GroupRow[]
+  actions: PeopleActions
+}
+
+/** Actions for the selected people: change, delete, clear the selection. */
+export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, actions }: Props) {
+  const t = useTranslations("people")
+  const [dialog, setDialog] = useState<"" | "bulk" | "remove">("")
+  const done = () => {
+    setDialog("")
+    clear()
+  }
+  const bulk = useAction(actions.bulk, { done: ({ changed }) => t("bulk.done", { count: changed }), onDone: done })
+  const remove = useAction(actions.remove, {
+    done: ({ removed }) => t("remove.done", { count: removed }),
+    onDone: done,
+  })
+  const ids = [...chosen.keys()]
+  return (
+    <>
+      <div className="flex flex-wrap items-center gap-2 border-line border-b bg-blue-soft px-4 py-2" role="status">
+        <b className="font-semibold">{t("table.selected", { count: chosen.size })}</b>
+        <Button size="sm" onClick={() => setDialog("bulk")}>
+          {t("bulk.edit")}
+        </Button>
+        <Button size="sm" tone="danger" onClick={() => setDialog("remove")}>
+          {t("remove.action")}
+        </Button>
+        <Button size="sm" tone="quiet" onClick={clear}>
+          {t("table.unselect")}
+        </Button>
+      </div>
+      <BulkDialog
+        key={dialog}
+        open={dialog === "bulk"}
+        count={ids.length}
+        busy={bulk.busy}
+        groups={groups}
+        onClose={() => setDialog("")}
+        onSave={(patch) => void bulk.run({ eventId, ids, patch })}
+      />
+      <RemoveDialog
+        open={dialog === "remove"}
+        people={[...chosen.values()]}
+        busy={remove.busy}
+        onClose={() => setDialog("")}
+        onConfirm={() => void remove.run({ eventId, ids })}
+      />
+    </>
+  )
+}

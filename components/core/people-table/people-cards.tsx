@@ -1,0 +1,72 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { Link } from "@/components/ui/link"
+import { isMasked } from "@/lib/core/people/rules/masked-phone"
+import type { RosterRow } from "@/lib/core/people/schema"
+import { needsText } from "./cell-text"
+import type { PeopleModel } from "./features"
+import { MaskedPhone } from "./masked-phone"
+import { headBefore } from "./people-grid"
+import type { useChosen } from "./use-chosen"
+
+type Props = {
+  table: PeopleModel
+  mayEdit: boolean
+  chosen: ReturnType<typeof useChosen>
+  hrefOf: (row: RosterRow) => string
+  headOf: ((row: RosterRow) => string) | null
+  onReveal: (row: RosterRow) => void
+}
+
+/** The list on phones, with two lines per person. */
+export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }: Props) {
+  const t = useTranslations("people")
+  const rows = table.getRowModel().rows.map(({ original }) => original)
+  return (
+    <ul className="m-0 list-none p-0" aria-label={t("table.label")}>
+      {rows.map((row, index) => {
+        const head = headBefore(rows, index, headOf)
+        return (
+          <li key={row.id} className="border-line-2 border-b">
+            {head === null ? null : <p className="m-0 bg-paper-2 px-4 py-1 font-semibold text-[14px]">{head}</p>}
+            <div className="flex items-start gap-3 px-4 py-2">
+              {mayEdit ? (
+                <input
+                  type="checkbox"
+                  aria-label={t("table.select", { name: row.displayName })}
+                  checked={chosen.chosen.has(row.id)}
+                  onChange={() => chosen.toggle(row)}
+                  className="mt-1 h-5 w-5 accent-seal"
+                />
+              ) : null}
+              <div className="min-w-0 flex-1">
+                <p className="m-0 flex flex-wrap items-baseline gap-x-2">
+                  <Link href={hrefOf(row)} className="font-medium text-ink">
+                    {row.displayName}
+                  </Link>
+                  <span className="text-[14px] text-ink-2">
+                    {[t(`category.${row.category}`), row.groupShortName, row.duty, row.presidiumDuty]
+                      .filter(Boolean)
+                      .join(" · ")}
+                  </span>
+                </p>
+                <p className="m-0 flex flex-wrap gap-x-2 text-[14px] text-ink-2">
+                  <span className="min-w-0">{[row.unit, row.post].filter(Boolean).join(" ")}</span>
+                  {isMasked(row.phone) ? (
+                    <MaskedPhone row={row} onReveal={onReveal} />
+                  ) : row.phone ? (
+                    <a href={`tel:${row.phone}`} className="inline-flex min-h-7 items-center text-blue">
+                      {row.phone}
+                    </a>
+                  ) : null}
+                  <span className="text-amber">{needsText(row, t)}</span>
+                </p>
+              </div>
+            </div>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}

@@ -1,0 +1,164 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { Fragment, useState } from "react"
+import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
+import { isMasked } from "@/lib/core/people/rules/masked-phone"
+import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
+import type { GroupRow, ParticipantPatch, RosterRow } from "@/lib/core/people/schema"
+import { CellEditor } from "./cell-editor"
+import { cellText } from "./cell-text"
+import type { PeopleModel } from "./features"
+import { GridHead, type SortHref, TIGHT } from "./grid-head"
+import { MaskedPhone } from "./masked-phone"
+import type { useChosen } from "./use-chosen"
+import { useGridKeys } from "./use-grid-keys"
+
+/** Edited in the person's form, not in the cell. */
+const IN_FORM: readonly RosterColumn[] = ["listNumber", "name", "needs"]
+/** Free text, which may wrap. Other columns stay on one line. */
+const WIDE: readonly RosterColumn[] = ["unit", "post", "needs"]
+
+type Props = {
+  table: PeopleModel
+  groups: readonly GroupRow[]
+  mayEdit: boolean
+  columns: readonly RosterColumn[]
+  chosen: ReturnType<typeof useChosen>
+  /** Heading above the first row of each group; null when not grouped. */
+  headOf: ((row: RosterRow) => string) | null
+  hrefOf: (row: RosterRow) => string
+  sortHref: SortHref
+  onEdit: (row: RosterRow, patch: ParticipantPatch) => void
+  onReveal: (row: RosterRow) => void
+}
+
+/**
+ * The list as a grid with one tab stop: arrow keys move between cells, Enter edits (or opens the person in the name
+ * column), Space selects. A double click edits too.
+ */
+export function PeopleGrid({
+  table,
+  groups,
+  mayEdit,
+  columns,
+  chosen,
+  headOf,
+  hrefOf,
+  sortHref,
+  onEdit,
+  onReveal,
+}: Props) {
+  const t = useTranslations("people")
+  const router = useRouter()
+  /** "row-column" of the cell being edited. */
+  const [editing, setEditing] = useState("")
+  const rows = table.getRowModel().rows.map(({ original }) => original)
+  const open = (rowIndex: number, index: number) => {
+    const row = rows[rowIndex]
+    const column = columns[index - 1]
+    if (!row || !column) return
+    if (column === "name") router.push(hrefOf(row))
+    else if (column === "phone" && isMasked(row.phone)) onReveal(row)
+    else if (mayEdit && !IN_FORM.includes(column)) setEditing(`${rowIndex}-${index}`)
+  }
+  const select = (rowIndex: number) => {
+    const row = rows[rowIndex]
+    if (row && mayEdit) chosen.toggle(row)
+  }
+  const size = { rows: rows.length, columns: columns.length, firstColumn: mayEdit ? 0 : 1 }
+  const keys = useGridKeys(size, { select, open })
+
+  const content = (row: RosterRow, rowIndex: number, column: RosterColumn, index: number) => {
+    if (column !== "needs" && editing === `${rowIndex}-${index}`)
+      return (
+        <CellEditor
+          row={row}
+          field={column}
+          groups={groups}
+          onDone={(patch, move) => {
+            setEditing("")
+            if (patch) onEdit(row, patch)
+            if (move === "down") keys.go(rowIndex + 1, index)
+          }}
+        />
+      )
+    if (column === "phone" && isMasked(row.phone)) return <MaskedPhone row={row} onReveal={onReveal} inGrid />
+    const text = cellText(row, column, t)
+    if (column !== "name") return text
+    return (
+      <Link
+        href={hrefOf(row)}
+        tabIndex={-1}
+        className={classNames(
+          "text-ink no-underline hover:underline",
+          row.displayName.length <= 8 && "whitespace-nowrap",
+        )}
+      >
+        {text}
+      </Link>
+    )
+  }
+
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table that is moved through cell by cell
+    <table className="sheet-table" role="grid" aria-label={t("table.label")}>
+      <GridHead {...{ table, columns, mayEdit, chosen, sortHref }} />
+      <tbody ref={keys.body} onKeyDown={editing === "" ? keys.onKeyDown : undefined}>
+        {rows.map((row, rowIndex) => (
+          <Fragment key={row.id}>
+            <GroupHead head={headBefore(rows, rowIndex, headOf)} span={columns.length + (mayEdit ? 1 : 0)} />
+            <tr aria-selected={mayEdit ? chosen.chosen.has(row.id) : undefined}>
+              {mayEdit ? (
+                <td {...keys.cellProps(rowIndex, 0)} style={TIGHT}>
+                  <input
+                    type="checkbox"
+                    tabIndex={-1}
+                    aria-label={t("table.select", { name: row.displayName })}
+                    checked={chosen.chosen.has(row.id)}
+                    onChange={() => chosen.toggle(row)}
+                    className="h-4 w-4 accent-seal"
+                  />
+                </td>
+              ) : null}
+              {columns.map((column, at) => (
+                <td
+                  key={column}
+                  {...keys.cellProps(rowIndex, at + 1)}
+                  style={TIGHT}
+                  onDoubleClick={() => open(rowIndex, at + 1)}
+                  className={WIDE.includes(column) || column === "name" ? "min-w-28" : "whitespace-nowrap"}
+                >
+                  {content(row, rowIndex, column, at + 1)}
+                </td>
+              ))}
+            </tr>
+          </Fragment>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** The heading above this row, if a new group begins here. */
+export function headBefore(
+  rows: readonly RosterRow[],
+  index: number,
+  headOf: ((row: RosterRow) => string) | null,
+): string | null {
+  const before = rows[index - 1]
+  const row = rows[index]
+  return headOf && row && before?.groupId !== row.groupId ? headOf(row) : null
+}
+
+function GroupHead({ head, span }: { head: string | null; span: number }) {
+  return head === null ? null : (
+    <tr>
+      <th scope="colgroup" colSpan={span} className="!text-ink !font-semibold">
+        {head}
+      </th>
+    </tr>
+  )
+}

@@ -1,0 +1,129 @@
+"use client"
+
+import { useTable } from "@tanstack/react-table"
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { Pager } from "@/components/ui/pager"
+import { Panel } from "@/components/ui/panel"
+import { useAction } from "@/components/ui/use-action"
+import { UndoButtons } from "@/components/core/undo/undo-buttons"
+import { type PageHistory, useHistory } from "@/components/core/undo/use-history"
+import { useUndoKeys } from "@/components/core/undo/use-undo-keys"
+import type { RosterPage } from "@/lib/core/people/rules/roster-page"
+import type { GroupRow, ParticipantPatch, RosterRow } from "@/lib/core/people/schema"
+import { type RosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
+import { ChosenBar } from "./chosen-bar"
+import { columns, features } from "./features"
+import { FilterBar } from "./filter-bar"
+import { patchedRow } from "./patched-row"
+import { PeopleCards } from "./people-cards"
+import { PeopleGrid } from "./people-grid"
+import type { PeopleActions } from "./types"
+import { useChosen } from "./use-chosen"
+import { useView } from "./use-view"
+
+type Props = {
+  eventId: string
+  view: RosterView
+  /** The page of the list for this view. */
+  list: RosterPage<RosterRow>
+  groups: GroupRow[]
+  mayEdit: boolean
+  maySeePersonal: boolean
+  mayExport: boolean
+  /** Own changes of people that can be taken back. Null when the user may not edit. */
+  undoable: Undoable | null
+  actions: PeopleActions
+}
+
+/** The event's people: search, filter, sort, group, edit cells, select, change or delete several, export. */
+export function PeopleTable(props: Props) {
+  const { eventId, view, list, groups, mayEdit, maySeePersonal, mayExport, actions } = props
+  const t = useTranslations("people")
+  const base = `/events/${eventId}/people`
+  const address = useView(base, view)
+  const chosen = useChosen(list, `${base}/selection?${viewQuery({ ...view, page: 1 })}`)
+  const history = useHistory({ eventId, read: props.undoable, turn: actions.turn })
+  useUndoKeys(history, mayEdit)
+  const { rows, edit, reveal } = useEditedRows(eventId, list.rows, groups, actions, history)
+  const table = useTable({
+    features,
+    columns,
+    data: rows,
+    manualSorting: true,
+    state: { sorting: view.sort === "" ? [] : [{ id: view.sort, desc: view.desc }] },
+    getRowId: (row) => row.id,
+  })
+  const headOf = (row: RosterRow): string =>
+    t("table.groupHead", { name: row.groupName || t("filter.noGroup"), count: list.groupSizes[row.groupId] ?? 0 })
+  const shared = {
+    table,
+    mayEdit,
+    chosen,
+    headOf: view.grouped ? headOf : null,
+    hrefOf: (row: RosterRow) => `${base}/${row.id}`,
+    onReveal: reveal,
+  }
+  return (
+    <Panel>
+      <FilterBar {...{ base, view, address, groups, mayExport }} found={list.found} personal={maySeePersonal}>
+        {mayEdit ? <UndoButtons history={history} /> : null}
+      </FilterBar>
+      {chosen.chosen.size > 0 ? <ChosenBar {...{ eventId, chosen, groups, actions }} /> : null}
+      {rows.length === 0 ? (
+        <p className="px-4 py-8 text-center text-ink-2">{t("table.nothing")}</p>
+      ) : (
+        <>
+          <div className="hidden overflow-x-auto md:block">
+            <PeopleGrid
+              {...shared}
+              columns={list.columns}
+              groups={groups}
+              sortHref={(sort, desc) => address.addressOf({ sort, desc })}
+              onEdit={edit}
+            />
+          </div>
+          <div className="md:hidden">
+            <PeopleCards {...shared} />
+          </div>
+          <div className="flex flex-wrap items-center gap-3 px-4 py-2 text-[14px] text-ink-2">
+            {mayEdit ? <span className="hidden md:inline">{t("table.editHint")}</span> : null}
+            <Pager page={list.page} pages={list.pages} address={address.addressOf({})} />
+          </div>
+        </>
+      )}
+    </Panel>
+  )
+}
+
+/** The rows with edits made since loading. An edited row stays in place until the list is loaded again. */
+function useEditedRows(
+  eventId: string,
+  loaded: RosterRow[],
+  groups: readonly GroupRow[],
+  actions: PeopleActions,
+  history: PageHistory,
+) {
+  const [edited, setEdited] = useState({ loaded, rows: loaded })
+  if (edited.loaded !== loaded) setEdited({ loaded, rows: loaded })
+  const put = (id: string, patch: ParticipantPatch): void =>
+    setEdited((now) => ({
+      ...now,
+      rows: now.rows.map((row) => (row.id === id ? patchedRow(row, patch, groups) : row)),
+    }))
+  const saving = useAction(actions.edit)
+  const edit = async (row: RosterRow, patch: ParticipantPatch) => {
+    const saved = saving.run({ eventId, id: row.id, patch })
+    void history.follow(saved.then((outcome) => (outcome?.ok ? outcome.value.made : null)))
+    const outcome = await saved
+    if (!outcome?.ok) return
+    put(row.id, outcome.value.patch)
+  }
+  const revealing = useAction(actions.reveal)
+  const reveal = async (row: RosterRow) => {
+    const outcome = await revealing.run({ eventId, id: row.id })
+    if (outcome?.ok) put(row.id, outcome.value)
+  }
+  return { rows: edited.rows, edit, reveal }
+}

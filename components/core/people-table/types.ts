@@ -1,0 +1,19 @@
+import type { TurnAction } from "@/components/core/undo/use-history"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { ParticipantPatch } from "@/lib/core/people/schema"
+import type { MadeStep } from "@/lib/core/undo-steps/schema"
+
+type InEvent = { eventId: string }
+
+/** The server actions of the list, passed in by the page. */
+export type PeopleActions = {
+  edit: (
+    input: InEvent & { id: string; patch: ParticipantPatch },
+  ) => Promise<Outcome<{ changed: number; made: MadeStep; patch: ParticipantPatch }>>
+  /** The whole phone number of a person whose number is masked. */
+  reveal: (input: InEvent & { id: string }) => Promise<Outcome<{ phone: string }>>
+  bulk: (input: InEvent & { ids: string[]; patch: ParticipantPatch }) => Promise<Outcome<{ changed: number }>>
+  /** Undo and redo. */
+  turn: TurnAction
+  remove: (input: InEvent & { ids: string[] }) => Promise<Outcome<{ removed: number }>>
+}

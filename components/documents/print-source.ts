@@ -1,9 +1,0 @@
-import type { Translator } from "next-intl"
-import type { PrintedRecord } from "@/lib/documents/schema/printed"
-
-/** The source of a print: "第3版" or "定稿第2稿". */
-export const printSource = (
-  t: Translator<"documents">,
-  { versionNumber, releaseNumber }: Pick<PrintedRecord, "versionNumber" | "releaseNumber">,
-): string =>
-  releaseNumber === null ? t("version", { number: versionNumber ?? 0 }) : t("release", { number: releaseNumber })

@@ -1,0 +1,78 @@
+import { inLanes } from "@/lib/kernel/lanes"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+
+/** A day of the schedule: [from, to) in minutes since the epoch. */
+export type BoardDay = { iso: string; label: string; from: number; to: number }
+
+/** A proposed place for a meeting, before it is saved. Minutes since the epoch. */
+export type Placement = { meetingId: string; roomId: string | null; from: number; to: number }
+
+/** Key of the row for scheduled meetings without a room. */
+export const NO_ROOM = "none"
+
+export type ScheduledMeeting = MeetingPlan & { from: number; to: number }
+
+export const isScheduled = (meeting: MeetingPlan): meeting is ScheduledMeeting =>
+  !meeting.cancelled && meeting.from !== null && meeting.to !== null
+
+/** Meetings that touch the day [dayFrom, dayTo). */
+export const ofDay = (meetings: readonly MeetingPlan[], dayFrom: number, dayTo: number): ScheduledMeeting[] =>
+  meetings.filter(isScheduled).filter((meeting) => meeting.from < dayTo && meeting.to > dayFrom)
+
+/** The hours always shown, so that there is space to plan in the evening. */
+const EARLY = 7 * 60
+const LATE = 22 * 60
+
+/**
+ * The hours to show: 7 to 22 o'clock, extended for earlier or later meetings. Full hours, in minutes since the epoch.
+ */
+export function dayWindow(
+  meetings: readonly ScheduledMeeting[],
+  dayFrom: number,
+  dayTo: number,
+): { from: number; to: number } {
+  const hour = (minutes: number, round: (hours: number) => number) => dayFrom + round((minutes - dayFrom) / 60) * 60
+  const from = Math.min(dayFrom + EARLY, ...meetings.map((meeting) => hour(meeting.from, Math.floor)))
+  const to = Math.max(dayFrom + LATE, ...meetings.map((meeting) => hour(meeting.to, Math.ceil)))
+  return { from: Math.max(dayFrom, from), to: Math.min(dayTo, to) }
+}
+
+export type Laned = { meeting: ScheduledMeeting; lane: number }
+
+/** Meetings that overlap are placed one below another. */
+export function lanesOf(meetings: readonly ScheduledMeeting[]): { blocks: Laned[]; lanes: number } {
+  const { laned, lanes } = inLanes(meetings)
+  return { blocks: laned.map(({ item: meeting, lane }) => ({ meeting, lane })), lanes }
+}
+
+/**
+ * The first free hour from nine o'clock on, or nine o'clock when the day is full. `taken` in minutes since the epoch.
+ */
+export function freeHour(
+  taken: readonly { from: number; to: number }[],
+  dayFrom: number,
+): { from: number; to: number } {
+  const nine = dayFrom + 9 * 60
+  for (let from = nine; from + 60 <= dayFrom + LATE; from += 15)
+    if (!taken.some((busy) => busy.from < from + 60 && busy.to > from)) return { from, to: from + 60 }
+  return { from: nine, to: nine + 60 }
+}
+
+/** Rounds to five minutes. */
+export const snap = (minutes: number): number => Math.round(minutes / 5) * 5
+
+/** Unscheduled meetings that are not headings. They are listed below the board. */
+export const waiting = (meetings: readonly MeetingPlan[]): MeetingPlan[] => {
+  const parents = new Set(meetings.map((meeting) => meeting.parentId))
+  return meetings.filter((meeting) => !meeting.cancelled && !isScheduled(meeting) && !parents.has(meeting.id))
+}
+
+/**
+ * The initial values for moving a meeting: its current place, or for an unscheduled one nine o'clock of the day with
+ * its planned length.
+ */
+export function defaultPlacement(meeting: MeetingPlan, dayFrom: number): Placement {
+  const { id: meetingId, roomId, minutes } = meeting
+  const from = meeting.from ?? dayFrom + 9 * 60
+  return { meetingId, roomId, from, to: meeting.to ?? from + (minutes ?? 60) }
+}

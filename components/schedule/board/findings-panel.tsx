@@ -1,0 +1,200 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { type ReactNode, useState } from "react"
+import { UnwaiveButton, WaiveButton, type WaiverActions } from "@/components/core/findings/waive-button"
+import { WaivedBy } from "@/components/core/findings/waived-by"
+import { SeverityBadge } from "@/components/core/severity/severity-badge"
+import { Badge } from "@/components/ui/badge"
+import { Button, LinkButton } from "@/components/ui/button"
+import { EmptyState, Panel } from "@/components/ui/panel"
+import { useAction } from "@/components/ui/use-action"
+import { type Alternative, alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import type { Finding } from "@/lib/schedule/conflicts/schema"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import type { Placement } from "./board-geometry"
+import type { Approval, WaivedFinding } from "./types"
+import type { ConflictWords } from "./use-conflict-words"
+
+/** The new place of the meeting with this alternative; null when it has no time. */
+function placementOf(alternative: Alternative, words: ConflictWords): Placement | null {
+  const meeting = words.prepared.meetings.get(alternative.meetingId)
+  if (!meeting || meeting.from === null || meeting.to === null) return null
+  if (alternative.kind === "time")
+    return { meetingId: meeting.id, roomId: meeting.roomId, from: alternative.from, to: alternative.to }
+  return {
+    meetingId: meeting.id,
+    roomId: alternative.roomId,
+    from: meeting.from + alternative.wait,
+    to: meeting.to + alternative.wait,
+  }
+}
+
+const offerLink = "min-h-7 border-0 bg-transparent p-0 text-left text-blue underline"
+
+function FindingLine({
+  finding,
+  words,
+  editable,
+  waive,
+  onMove,
+  onOpen,
+  askRoom,
+}: {
+  finding: Finding
+  words: ConflictWords
+  editable: boolean
+  waive: ReactNode
+  onMove: (placement: Placement) => void
+  onOpen: (meetingId: string) => void
+  askRoom: () => void
+}) {
+  const t = useTranslations("schedule")
+  const [open, setOpen] = useState(false)
+  const asks = finding.kind === "room_unconfirmed" && finding.status !== "requested"
+  const offers = open ? alternatives(finding, words.prepared) : []
+  return (
+    <li className="border-line-2 border-b px-4 py-3 last:border-b-0">
+      <div className="flex flex-wrap items-start gap-x-3 gap-y-2">
+        <SeverityBadge severity={finding.severity} />
+        <button
+          type="button"
+          onClick={() => onOpen(finding.a)}
+          className="min-w-0 flex-1 border-0 bg-transparent p-0 text-left text-[15px] text-ink"
+          style={{ flexBasis: 260 }}
+        >
+          {words.finding(finding)}
+        </button>
+        {editable ? (
+          <Button size="sm" tone="quiet" aria-expanded={open} onClick={() => setOpen(!open)}>
+            {t(open ? "findings.hide" : "findings.show")}
+          </Button>
+        ) : null}
+        {waive}
+      </div>
+      {open ? (
+        <div className="mt-2 rounded-md bg-paper-2 px-3 py-2 text-[14px]">
+          {offers.length === 0 && !asks ? (
+            t("findings.noAlternatives")
+          ) : (
+            <>
+              <div className="mb-1 text-ink-2">{t("findings.alternatives")}</div>
+              <ul className="m-0 list-none p-0">
+                {asks ? (
+                  <li>
+                    <button type="button" onClick={askRoom} className={offerLink}>
+                      {t(finding.status === "none" ? "approval.ask" : "approval.askAgain")}
+                    </button>
+                  </li>
+                ) : null}
+                {offers.map((offer) => {
+                  const placement = placementOf(offer, words)
+                  return (
+                    <li key={`${offer.kind}${offer.meetingId}${offer.kind === "room" ? offer.roomId : offer.from}`}>
+                      <button
+                        type="button"
+                        disabled={!placement}
+                        onClick={() => placement && onMove(placement)}
+                        className={offerLink}
+                      >
+                        {words.alternative(offer)}
+                      </button>
+                    </li>
+                  )
+                })}
+              </ul>
+            </>
+          )}
+        </div>
+      ) : null}
+    </li>
+  )
+}
+
+/** An unfinished plan has hundreds of findings, so only this many are shown at first. */
+const SHOWN_FIRST = 40
+
+/** All conflicts with their alternatives. Waived ones are listed separately. */
+export function FindingsPanel({
+  eventId,
+  words,
+  findings,
+  waived,
+  editable,
+  waiving,
+  askRoom,
+  onMove,
+  onOpen,
+}: {
+  eventId: string
+  words: ConflictWords
+  findings: readonly Finding[]
+  waived: readonly WaivedFinding[]
+  editable: boolean
+  /** Null when the user may not waive findings. */
+  waiving: WaiverActions | null
+  askRoom: Approval["actions"]["ask"]
+  onMove: (placement: Placement) => void
+  onOpen: (meetingId: string) => void
+}) {
+  const t = useTranslations("schedule")
+  const [all, setAll] = useState(false)
+  const shown = all ? findings : findings.slice(0, SHOWN_FIRST)
+  const ask = useAction(askRoom, { done: t("approval.asked") })
+  const waiverOf = (finding: Finding, actions: WaiverActions) => {
+    const text = words.finding(finding)
+    return { eventId, findingKey: finding.key, text, actions }
+  }
+  return (
+    <div id="conflicts" className="mt-4">
+      <Panel
+        title={t("findings.title")}
+        aside={findings.length > 0 ? <Badge tone="seal">{findings.length}</Badge> : null}
+        actions={
+          editable && findings.some(blocksPublishing) ? (
+            <LinkButton size="sm" href={`/events/${eventId}/schedule/arrange?what=repair`}>
+              {t("findings.repair")}
+            </LinkButton>
+          ) : null
+        }
+      >
+        {findings.length === 0 && waived.length === 0 ? <EmptyState title={t("findings.none")} /> : null}
+        <ul className="m-0 list-none p-0">
+          {shown.map((finding) => (
+            <FindingLine
+              key={finding.key}
+              finding={finding}
+              words={words}
+              editable={editable}
+              waive={waiving ? <WaiveButton {...waiverOf(finding, waiving)} /> : null}
+              onMove={onMove}
+              onOpen={onOpen}
+              askRoom={() => void ask.run({ eventId, meetingId: finding.a })}
+            />
+          ))}
+          {shown.length < findings.length ? (
+            <li className="border-line-2 border-b px-4 py-2 last:border-b-0">
+              <Button size="sm" tone="quiet" onClick={() => setAll(true)}>
+                {t("findings.rest", { count: findings.length - shown.length })}
+              </Button>
+            </li>
+          ) : null}
+          {waived.map(({ finding, waiver }) => (
+            <li
+              key={finding.key}
+              className="flex flex-wrap items-start gap-3 border-line-2 border-b bg-paper px-4 py-2 text-[14px] text-ink-2 last:border-b-0"
+            >
+              <span className="min-w-0 flex-1">
+                {words.finding(finding)}
+                <span className="block">
+                  <WaivedBy waiver={waiver} zone={words.prepared.plan.zone} />
+                </span>
+              </span>
+              {waiving ? <UnwaiveButton {...waiverOf(finding, waiving)} /> : null}
+            </li>
+          ))}
+        </ul>
+      </Panel>
+    </div>
+  )
+}

@@ -1,0 +1,139 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { Button } from "@/components/ui/button"
+import { Dialog } from "@/components/ui/dialog"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
+import type { Placement } from "../board-geometry"
+import type { Scene } from "../scene"
+import type { ScheduleActions } from "../types"
+import { ArrangingFields } from "./arranging-fields"
+import { PeoplePicker } from "./people-picker"
+import { PlaceFields } from "./place-fields"
+import { type MeetingDraft, useMeetingForm } from "./use-meeting-form"
+
+/** The form with all data of a meeting. */
+export function MeetingForm({
+  scene,
+  meeting,
+  place = null,
+  actions,
+  onClose,
+}: {
+  scene: Scene
+  meeting: MeetingPlan | null
+  /** The initial time and place of a new meeting. */
+  place?: Omit<Placement, "meetingId"> | null
+  actions: ScheduleActions
+  onClose: () => void
+}) {
+  const t = useTranslations("schedule")
+  const form = useMeetingForm(scene, meeting, place, actions, onClose)
+  const { fields, put, bad } = form
+  return (
+    <Dialog
+      open
+      wide
+      onClose={onClose}
+      title={meeting ? t("form.edit") : t("form.new")}
+      footer={
+        <>
+          <Button onClick={onClose}>{t("form.cancel")}</Button>
+          <Button tone="primary" busy={form.busy} disabled={!fields.title.trim()} onClick={form.save}>
+            {t("form.save")}
+          </Button>
+        </>
+      }
+    >
+      <div className="grid gap-3 sm:grid-cols-6">
+        <TextField
+          className="sm:col-span-4"
+          label={t("form.title")}
+          value={fields.title}
+          required
+          maxLength={200}
+          onChange={put("title")}
+          error={bad("title")}
+        />
+        <SelectField className="sm:col-span-2" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
+          {[...new Set([...MEETING_KINDS, fields.kind])].map((kind) => (
+            <option key={kind} value={kind}>
+              {scene.kindLabels[kind] ?? kind}
+            </option>
+          ))}
+        </SelectField>
+        <PlaceFields scene={scene} meeting={meeting} form={form} />
+        <TextField
+          className="sm:col-span-4"
+          label={t("form.scope")}
+          hint={t("form.scopeHint")}
+          value={fields.scopeText}
+          maxLength={500}
+          onChange={put("scopeText")}
+        />
+        <TextField
+          className="sm:col-span-2"
+          label={t("form.chair")}
+          hint={t("form.chairHint")}
+          value={fields.chairText}
+          maxLength={200}
+          onChange={put("chairText")}
+        />
+        <PeoplePicker
+          people={scene.plan.participants}
+          picked={form.people}
+          onChange={form.setPeople}
+          brought={form.brought}
+          onBrought={form.setBrought}
+        />
+        <NoteFields meetings={scene.plan.meetings} meeting={meeting} form={form} />
+        <ArrangingFields scene={scene} meeting={meeting} value={form.arranging} onChange={form.setArranging} />
+      </div>
+    </Dialog>
+  )
+}
+
+/** Code, parent, dress and remarks. */
+function NoteFields({
+  meetings,
+  meeting,
+  form,
+}: {
+  meetings: readonly MeetingPlan[]
+  meeting: MeetingPlan | null
+  form: MeetingDraft
+}) {
+  const t = useTranslations("schedule.form")
+  const { fields, put } = form
+  return (
+    <>
+      <TextField label={t("code")} value={fields.code} maxLength={40} onChange={put("code")} />
+      <SelectField className="sm:col-span-3" label={t("parent")} value={fields.parentId} onChange={put("parentId")}>
+        <option value="">{t("noParent")}</option>
+        {meetings
+          .filter((parent) => parent.id !== meeting?.id)
+          .map((parent) => (
+            <option key={parent.id} value={parent.id}>
+              {[parent.code, parent.title].filter(Boolean).join(" ")}
+            </option>
+          ))}
+      </SelectField>
+      <TextField
+        className="sm:col-span-2"
+        label={t("dress")}
+        value={fields.dress}
+        maxLength={200}
+        onChange={put("dress")}
+      />
+      <TextAreaField
+        className="sm:col-span-6"
+        label={t("note")}
+        value={fields.note}
+        maxLength={2000}
+        onChange={put("note")}
+      />
+    </>
+  )
+}

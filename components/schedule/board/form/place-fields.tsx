@@ -1,0 +1,77 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
+import { SelectField, TextField } from "@/components/ui/field"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Scene } from "../scene"
+import type { MeetingDraft } from "./use-meeting-form"
+
+/** Time and room of a meeting, with the finder for both. */
+export function PlaceFields({
+  scene,
+  meeting,
+  form,
+}: {
+  scene: Scene
+  meeting: MeetingPlan | null
+  form: MeetingDraft
+}) {
+  const t = useTranslations("schedule")
+  const { fields, put, bad, arranging, people, without } = form
+  const { venues } = scene
+  const layouts = venues.flatMap((venue) => venue.rooms).find((room) => room.id === fields.roomId)?.layouts ?? []
+  return (
+    <>
+      <TextField
+        className="sm:col-span-2"
+        type="date"
+        label={t("form.day")}
+        hint={t("form.dayHint")}
+        value={fields.day}
+        onChange={put("day")}
+        error={bad("day")}
+      />
+      <TextField type="time" label={t("form.from")} value={fields.from} onChange={put("from")} error={bad("from")} />
+      <TextField type="time" label={t("form.to")} value={fields.to} onChange={put("to")} error={bad("to")} />
+      <TextField
+        className="sm:col-span-2"
+        type="date"
+        label={t("form.endDay")}
+        hint={t("form.endDayHint")}
+        value={fields.endDay}
+        onChange={put("endDay")}
+        error={bad("endDay")}
+      />
+      <SelectField className="sm:col-span-3" label={t("form.room")} value={fields.roomId} onChange={put("roomId")}>
+        <option value="">{t("noRoom")}</option>
+        {venues.map((venue) => (
+          <optgroup key={venue.id} label={venue.name}>
+            {venue.rooms.map((room) => (
+              <option key={room.id} value={room.id}>
+                {t("form.roomOption", { name: room.name, seats: room.capacity })}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </SelectField>
+      <SelectField className="sm:col-span-3" label={t("form.layout")} value={fields.layout} onChange={put("layout")}>
+        <option value="">{t("form.usualLayout")}</option>
+        {layouts.map((layout) => (
+          <option key={layout.layout} value={layout.layout}>
+            {t("form.roomOption", { name: layout.layout, seats: layout.capacity })}
+          </option>
+        ))}
+      </SelectField>
+      <div className="sm:col-span-6">
+        <FindInForm
+          draft={{ ...fields, equipment: arranging.equipment, allowedDays: arranging.allowedDays, people, without }}
+          meeting={meeting}
+          prepared={scene.words.prepared}
+          days={scene.days}
+          onFound={form.set}
+        />
+      </div>
+    </>
+  )
+}

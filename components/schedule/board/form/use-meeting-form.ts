@@ -1,0 +1,63 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { useAction } from "@/components/ui/use-action"
+import { pickedOf, rosterOfPeople, scopesNotInWords } from "@/lib/core/meetings/rules/form-scopes"
+import { sameItem } from "@/lib/core/meetings/rules/scope-words"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Placement } from "../board-geometry"
+import type { Scene } from "../scene"
+import type { ScheduleActions } from "../types"
+import { arrangingOf } from "./arranging"
+import { askOfFields, fieldsOf, type MeetingFields } from "./fields"
+import type { Picked } from "./people-picker"
+
+/** The state of a meeting's form, and saving. */
+export function useMeetingForm(
+  { eventId, plan, today }: Scene,
+  meeting: MeetingPlan | null,
+  place: Omit<Placement, "meetingId"> | null,
+  actions: ScheduleActions,
+  onSaved: () => void,
+) {
+  const t = useTranslations("schedule")
+  const [fields, setFields] = useState(() => fieldsOf(meeting, place, today.iso, plan.zone))
+  // People named in the scope's text are left out. These were added one by one, or by an imported programme.
+  const [people, setPeople] = useState<Picked[]>(() => pickedOf(meeting, rosterOfPeople(plan.participants)))
+  const [brought, setBrought] = useState(() => scopesNotInWords(meeting, rosterOfPeople(plan.participants)))
+  const [arranging, setArranging] = useState(() => arrangingOf(meeting, plan.meetings))
+  const creation = useAction(actions.create, { done: t("form.created"), onDone: onSaved })
+  const change = useAction(actions.update, { done: t("form.saved"), onDone: onSaved })
+  const refusal = creation.refusal ?? change.refusal
+  const without = scopesNotInWords(meeting, rosterOfPeople(plan.participants))
+    .filter((item) => !brought.some((other) => sameItem(other, item)))
+    .map(({ role, kind, ref }) => ({ role, kind, ref }))
+
+  return {
+    fields,
+    set: (part: Partial<MeetingFields>) => setFields((before) => ({ ...before, ...part })),
+    /** Returns the change handler of a field. */
+    put: (key: keyof MeetingFields) => (event: { target: { value: string } }) =>
+      setFields((before) => ({ ...before, [key]: event.target.value })),
+    /** The error text of a field that the server refused. */
+    bad: (key: keyof MeetingFields) =>
+      refusal?.code === "bad_input" && Array.isArray(refusal.fields) && refusal.fields.includes(key)
+        ? t("form.bad")
+        : undefined,
+    people,
+    setPeople,
+    brought,
+    setBrought,
+    /** Existing items to remove. */
+    without,
+    arranging,
+    setArranging,
+    busy: creation.busy || change.busy,
+    save: () => {
+      const ask = { eventId, ...askOfFields(fields), ...arranging, people, without }
+      return meeting ? change.run({ ...ask, meetingId: meeting.id, revision: meeting.revision }) : creation.run(ask)
+    },
+  }
+}
+export type MeetingDraft = ReturnType<typeof useMeetingForm>

@@ -1,0 +1,93 @@
+import { attachDrag } from "@/components/ui/pointer/attach-drag"
+import { scrollBox, scrollPage } from "@/components/ui/pointer/scroll"
+import type { Drag } from "@/components/ui/pointer/track-press"
+import { isSamePlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { dropUnder, meetingUnder, placeUnder, rowRoom, spotAt } from "./board-place"
+import type { Ground, HandActs } from "./ground"
+import type { HandStore } from "./hand"
+import type { Grip } from "./spots"
+
+/** Holding a meeting over another day for this long (milliseconds) opens that day. */
+const SPRING = 650
+/** A meeting from the tray is held at this distance from its start, in pixels. */
+const TRAY_GRAB = 12
+
+/** `grab`: pixels from the start of the meeting to the point where it was grabbed. */
+type Taken = { meeting: MeetingPlan; grip: Grip; grab: number }
+
+/**
+ * Drag and drop with the pointer (see components/ui/pointer). `root` contains the days, the board and the tray; the
+ * board may switch to another day while dragging. Returns a function that removes the listeners.
+ */
+export function attachPointer(
+  root: HTMLElement,
+  hand: HandStore,
+  ground: () => Ground,
+  acts: () => HandActs,
+): () => void {
+  const take = (event: PointerEvent): Drag | null => {
+    const element = meetingUnder(event.target)
+    const meeting = element ? acts().pick(element.dataset.meeting ?? "") : null
+    if (!element || !meeting || !(event.target instanceof Element)) return null
+    hand.set(null)
+    acts().ready(meeting)
+    const grip = (event.target.closest<HTMLElement>("[data-grip]")?.dataset.grip ?? "move") as Grip
+    const grab = rowRoom(element) === undefined ? TRAY_GRAB : event.clientX - element.getBoundingClientRect().left
+    return dragOf(root, hand, { meeting, grip, grab }, ground, acts)
+  }
+  const click = (event: MouseEvent): void => {
+    const element = meetingUnder(event.target)
+    if (element) acts().look(element.dataset.meeting ?? "", rowRoom(element) === undefined)
+  }
+  const twice = (event: MouseEvent): void => {
+    const place = placeUnder(root, event)
+    if (place) acts().make(place)
+  }
+  const letGo = attachDrag(root, take)
+  root.addEventListener("click", click, true)
+  root.addEventListener("dblclick", twice)
+  return () => {
+    letGo()
+    root.removeEventListener("click", click, true)
+    root.removeEventListener("dblclick", twice)
+  }
+}
+
+/** Drags one meeting over days, board and tray. Holding it over another day opens that day. */
+function dragOf(root: HTMLElement, hand: HandStore, taken: Taken, ground: () => Ground, acts: () => HandActs): Drag {
+  const { meeting, grip } = taken
+  let spring: { iso: string; timer: ReturnType<typeof setTimeout> } | null = null
+  return {
+    onLift: (at) => {
+      hand.point(at)
+      hand.set({ meeting, grip, by: "pointer", spot: placeOfMeeting(meeting) })
+    },
+    onMove: (at) => {
+      hand.point(at)
+      const inHand = hand.get()
+      if (!inHand) return
+      const over = grip === "move" ? dropUnder(at) : null
+      const iso = over?.closest<HTMLElement>("[data-day]")?.dataset.day ?? ""
+      if (spring?.iso !== iso) {
+        clearTimeout(spring?.timer)
+        spring = iso === "" ? null : { iso, timer: setTimeout(() => acts().visit(iso), SPRING) }
+      }
+      const spot = spotAt(root, { ...taken, at }, inHand.spot, ground())
+      if (!isSamePlace(spot, inHand.spot)) hand.set({ ...inHand, spot })
+    },
+    onDrop: () => {
+      const inHand = hand.get()
+      hand.set(null)
+      if (inHand) acts().putDown(inHand)
+    },
+    onCancel: () => hand.set(null),
+    onEnd: () => clearTimeout(spring?.timer),
+    scroll: (at) => {
+      const board = root.querySelector("[data-board]")
+      const names = Number(board?.querySelector<HTMLElement>("[data-sheet]")?.dataset.names ?? 0)
+      const scrolled = board !== null && scrollBox(board, at, names)
+      return scrollPage(at) || scrolled
+    },
+  }
+}

@@ -1,0 +1,62 @@
+import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
+import type { Interval } from "@/lib/kernel/interval"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
+import type { VenueDto } from "@/lib/core/venues/schema"
+import type { BoardDay, Placement } from "./board-geometry"
+import type { HandStore } from "./hand/hand"
+import type { Judgement } from "./hand/judgement"
+import type { ConflictWords } from "./use-conflict-words"
+
+/** The views of a schedule, in the order of the switch. */
+export const VIEWS = ["day", "week", "people", "list"] as const
+export type View = (typeof VIEWS)[number]
+
+/**
+ * The open dialog: a meeting; its form (null = a new meeting, `place`: its initial time and room); the finder of rooms
+ * and times (null = for a new meeting); a move to confirm; or a meeting to unschedule.
+ */
+export type Opened =
+  | { what: "panel"; meetingId: string }
+  | { what: "form"; meetingId: string | null; place?: Omit<Placement, "meetingId"> }
+  | { what: "find"; meetingId: string | null; slot?: Interval; roomOrTime?: "rooms" | "times" }
+  | { what: "move"; placement: Placement }
+  | { what: "shelve"; meetingId: string }
+  | null
+
+/**
+ * The data for all views of the schedule: the plan on screen (including own unsaved steps), formatting, and actions.
+ */
+export type Scene = {
+  eventId: string
+  plan: ConflictPlan
+  venues: readonly VenueDto[]
+  days: readonly BoardDay[]
+  /** The selected day. */
+  today: BoardDay
+  findings: readonly Finding[]
+  editable: boolean
+  /** The window is too narrow for a board, so days are shown as lists. */
+  narrow: boolean
+  words: ConflictWords
+  /** "08:30" in the event's zone. */
+  timeAt: (minutes: number) => string
+  /** "云溪宾馆·第一会议室", or the text for "no room". */
+  roomName: (roomId: string | null) => string
+  /** Day and time of a meeting; "" when it has none. */
+  stampOf: (meeting: MeetingPlan) => string
+  kindLabels: KindLabels
+  /** The number of the latest published version. */
+  publishedVersion: number | null
+  /** Meetings that somebody else has just changed. */
+  fresh: ReadonlySet<string>
+  hand: HandStore
+  judgement: Judgement
+  show: (day: string, view: View) => void
+  open: (what: Opened) => void
+  /**
+   * Drops a meeting at a new place. Saved at once if it fits and affects nobody, otherwise after confirmation. `seen`:
+   * its revision when it was grabbed.
+   */
+  place: (placement: Placement, seen?: number) => void
+}

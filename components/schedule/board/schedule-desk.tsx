@@ -1,0 +1,186 @@
+"use client"
+
+import { useSearchParams } from "next/navigation"
+import { useEffect, useMemo, useState } from "react"
+import type { WaiverActions } from "@/components/core/findings/waive-button"
+import { useAddressChoice } from "@/components/ui/use-address-choice"
+import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
+import type { BoundByMeeting } from "@/lib/schedule/conflicts/rules/move-impact"
+import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
+import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
+import type { VenueDto } from "@/lib/core/venues/schema"
+import type { BoardDay, Placement } from "./board-geometry"
+import { DeskDialogs } from "./desk-dialogs"
+import { DeskHead } from "./desk-head"
+import { DeskToolbar } from "./desk-toolbar"
+import { DeskView } from "./desk-view"
+import { FindingsPanel } from "./findings-panel"
+import { makeHand } from "./hand/hand"
+import { HandCard } from "./hand/hand-card"
+import { HandWords } from "./hand/hand-words"
+import { judgementOf } from "./hand/judgement"
+import { whenIdle } from "./hand/when-idle"
+import { type Opened, type Scene, VIEWS, type View } from "./scene"
+import { Tray } from "./tray"
+import type { Approval, PreviewMove, ScheduleActions, WaivedFinding } from "./types"
+import { useDeskActs } from "./use-desk-acts"
+import { useLive } from "./use-live"
+import { useNarrow } from "./use-narrow"
+import { usePlanWords } from "./use-plan-words"
+import { useSteps } from "./use-steps"
+import { useTileFocus } from "./use-tile-focus"
+
+/** Further data of the page: what depends on meetings, and the cursor for live updates. */
+type BoardState = {
+  bound: BoundByMeeting
+  publishedVersion: number | null
+  revision: number
+  cursor: string
+  kindLabels: KindLabels
+  /** Null when the user may not edit. */
+  undoable: Undoable | null
+}
+
+type Props = {
+  eventId: string
+  /**
+   * A ConflictPlan as JSON. A single text is much faster to transfer than thousands of small values, and an unchanged
+   * one keeps the state after a refresh.
+   */
+  plan: string
+  venues: readonly VenueDto[]
+  /** Probably a phone. */
+  narrow: boolean
+  days: readonly BoardDay[]
+  state: BoardState
+  /** The day shown first, "2027-01-12". */
+  initialDay: string
+  /** A move to confirm when the page opens. */
+  initialMove: Placement | null
+  /** The open findings of the plan, waived ones separately; also JSON. */
+  findings: string
+  waived: readonly WaivedFinding[]
+  editable: boolean
+  mayExport: boolean
+  /** Null when the user may not waive findings. */
+  waiving: WaiverActions | null
+  actions: ScheduleActions
+  preview: PreviewMove
+  approval: Approval
+}
+
+/** The schedule of an event: its views, unscheduled meetings and conflicts. */
+export function ScheduleDesk({
+  eventId,
+  plan: planText,
+  venues,
+  narrow: guessed,
+  days,
+  state,
+  initialDay,
+  initialMove,
+  findings: findingsText,
+  waived,
+  editable,
+  mayExport,
+  waiving,
+  actions,
+  preview,
+  approval,
+}: Props) {
+  const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
+  const [day, setDay] = useAddressChoice("day", initialDay)
+  const meetingId = useSearchParams().get("meeting")
+  const [opened, open] = useState<Opened>(
+    initialMove && editable
+      ? { what: "move", placement: initialMove }
+      : meetingId
+        ? { what: "panel", meetingId }
+        : null,
+  )
+  const [announcement, say] = useState("")
+  const [hand] = useState(makeHand)
+  const loaded = useMemo(() => JSON.parse(planText) as ConflictPlan, [planText])
+  const foundBefore = useMemo(() => JSON.parse(findingsText) as readonly Finding[], [findingsText])
+  const narrow = useNarrow(guessed)
+  const steps = useSteps({ eventId, meetings: loaded.meetings, actions, undoable: state.undoable, open })
+  const live = useLive(eventId, state, steps, hand)
+
+  const plan = useMemo<ConflictPlan>(
+    () => (steps.meetings === loaded.meetings ? loaded : { ...loaded, meetings: steps.meetings }),
+    [loaded, steps.meetings],
+  )
+  const planWords = usePlanWords(plan)
+  const { prepared } = planWords.words
+  const judgement = useMemo(() => judgementOf(prepared, state.bound), [prepared, state.bound])
+  // Until the server answers, the same engine computes the findings after own steps here.
+  const findings = useMemo(() => {
+    if (plan === loaded) return foundBefore
+    const passed = new Set(waived.map((waiver) => waiver.finding.key))
+    return findConflicts(plan, prepared).filter((finding) => !passed.has(finding.key))
+  }, [plan, loaded, foundBefore, waived, prepared])
+
+  const today = useMemo(
+    () => days.find((candidate) => candidate.iso === day) ?? days[0] ?? { iso: day, label: day, from: 0, to: 0 },
+    [days, day],
+  )
+  const show = (iso: string, next: View) => {
+    setDay(iso)
+    setView(next)
+  }
+  const shown = {
+    eventId,
+    plan,
+    venues,
+    days,
+    today,
+    findings,
+    editable,
+    narrow,
+    hand,
+    judgement,
+    show,
+    open,
+    ...planWords,
+    publishedVersion: state.publishedVersion,
+    kindLabels: state.kindLabels,
+    fresh: live.fresh,
+  }
+  const { root, putDown, save } = useDeskActs(shown, steps, say)
+  const scene: Scene = {
+    ...shown,
+    place: ({ meetingId, ...spot }, seen) => {
+      const meeting = prepared.meetings.get(meetingId)
+      if (meeting)
+        putDown({ meeting: { ...meeting, revision: seen ?? meeting.revision }, grip: "move", by: "keys", spot })
+    },
+  }
+  useTileFocus(root)
+  useEffect(() => whenIdle(judgement.ready), [judgement])
+
+  return (
+    <>
+      <DeskHead {...scene} mayExport={mayExport} />
+      <div ref={root} data-hand-root>
+        <DeskToolbar scene={scene} view={view} steps={steps} live={live} />
+        <DeskView view={view} scene={scene} />
+        <Tray scene={scene} />
+      </div>
+      <HandWords scene={scene} news={announcement} />
+      <HandCard scene={scene} />
+      <FindingsPanel
+        eventId={eventId}
+        words={scene.words}
+        findings={findings}
+        waived={waived}
+        editable={editable}
+        waiving={waiving}
+        askRoom={approval.actions.ask}
+        onMove={(placement) => open({ what: "move", placement })}
+        onOpen={(meetingId) => open({ what: "panel", meetingId })}
+      />
+      <DeskDialogs scene={scene} opened={opened} actions={actions} preview={preview} approval={approval} save={save} />
+    </>
+  )
+}

@@ -1,0 +1,90 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useEffect, useRef } from "react"
+import { useToast } from "@/components/ui/toasts"
+import { affectsNobody } from "@/lib/schedule/conflicts/rules/move-impact"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import { movedMeetings } from "@/lib/core/meetings/rules/moved"
+import { type MeetingPlace, stepTo } from "@/lib/core/meetings/rules/steps"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { defaultPlacement } from "./board-geometry"
+import { attachKeys } from "./hand/attach-keys"
+import { attachPointer } from "./hand/attach-pointer"
+import type { HandActs } from "./hand/ground"
+import type { Hand } from "./hand/hand"
+import type { Scene } from "./scene"
+import type { Steps } from "./use-steps"
+
+/**
+ * Connects the board with dragging: which meetings can be moved, and what happens when they are dropped. `root`
+ * contains days, board and tray.
+ */
+export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (words: string) => void) {
+  const t = useTranslations("board")
+  const history = useTranslations("undo")
+  const tell = useToast()
+  const { plan, days, today, editable, hand, open, judgement } = scene
+  const find = (id: string) => plan.meetings.find((meeting) => meeting.id === id)
+
+  const step = (meeting: MeetingPlan, spot: MeetingPlace, family: boolean) =>
+    stepTo(plan.meetings, movedMeetings(plan.meetings, { meetingId: meeting.id, ...spot, family }))
+
+  /** Saves a move. The toast offers to undo it. */
+  const save = async (meeting: MeetingPlan, spot: MeetingPlace, family: boolean, seen: number): Promise<boolean> => {
+    const saved = await steps.make(step(meeting, spot, family), { [meeting.id]: seen })
+    if (saved === null) return false
+    const made = saved.made?.step
+    const undo = made && { label: history("undo"), onSelect: () => latest.current.steps.history.takeBack(made) }
+    tell(t(spot.from === null ? "shelved" : "moved", { title: meeting.title }), "done", undo)
+    return true
+  }
+  const putDown = (inHand: Hand): void => {
+    const { meeting, spot } = inHand
+    const above = plan.meetings.some(
+      (other) => other.parentId === meeting.id && other.from !== null && !other.cancelled,
+    )
+    const quiet =
+      !above && affectsNobody(judgement.touches(inHand)) && !judgement.findings(inHand).some(blocksPublishing)
+    const { from, to, roomId } = spot
+    if (quiet) void save(meeting, spot, false, meeting.revision)
+    else if (from === null || to === null) open({ what: "shelve", meetingId: meeting.id })
+    else open({ what: "move", placement: { meetingId: meeting.id, roomId, from, to } })
+  }
+  const acts: HandActs = {
+    pick: (id) => {
+      const meeting = editable ? find(id) : undefined
+      return meeting && !meeting.cancelled ? meeting : null
+    },
+    putDown,
+    ready: judgement.ready,
+    make: (place) => {
+      if (editable) open({ what: "form", meetingId: null, place })
+    },
+    visit: (iso) => scene.show(iso, "day"),
+    look: (id, waiting) => (waiting && editable ? acts.ask(id) : open({ what: "panel", meetingId: id })),
+    ask: (id) => {
+      const meeting = find(id)
+      if (meeting) open({ what: "move", placement: defaultPlacement(meeting, today.from) })
+    },
+    undo: () => latest.current.steps.history.undo(),
+    redo: () => latest.current.steps.history.redo(),
+    say: (key, title) => say(t(key, { title })),
+  }
+  const roomIds = scene.venues.flatMap((venue) => venue.rooms.map((room) => room.id))
+  const latest = useRef({ acts, steps, ground: { roomIds, days, today, zone: plan.zone } })
+  latest.current = { acts, steps, ground: { roomIds, days, today, zone: plan.zone } }
+
+  const root = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (!root.current) return
+    const ground = () => latest.current.ground
+    const now = () => latest.current.acts
+    const letGo = [attachPointer(root.current, hand, ground, now), attachKeys(root.current, hand, ground, now)]
+    return () => {
+      for (const release of letGo) release()
+    }
+  }, [hand])
+  return { root, putDown, save }
+}
+export type DeskActs = ReturnType<typeof useDeskActs>

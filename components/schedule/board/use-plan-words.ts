@@ -1,0 +1,35 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { useMemo } from "react"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { shortDay, timeOf } from "@/lib/kernel/zoned"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { Scene } from "./scene"
+import { useConflictWords } from "./use-conflict-words"
+
+/** Formats the data of a plan: times in the event's zone, rooms with their venue, findings as sentences. */
+export function usePlanWords(plan: ConflictPlan): Pick<Scene, "words" | "timeAt" | "roomName" | "stampOf"> {
+  const t = useTranslations("schedule")
+  const locale = useLocale() as Locale
+  const words = useConflictWords(plan)
+  return useMemo(() => {
+    const { rooms } = words.prepared
+    const timeAt = (minutes: number) => timeOf(fromMinutes(minutes), plan.zone)
+    return {
+      words,
+      timeAt,
+      roomName: (roomId: string | null) => {
+        const room = roomId ? rooms.get(roomId) : undefined
+        return room ? roomTitle(room) : t("noRoom")
+      },
+      stampOf: ({ from, to }: MeetingPlan) =>
+        from === null || to === null
+          ? ""
+          : `${shortDay(fromMinutes(from), plan.zone, locale)} ${timeAt(from)}–${timeAt(to)}`,
+    }
+  }, [words, plan.zone, locale, t])
+}

@@ -1,0 +1,145 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { type Chosen, RuleList } from "@/components/core/severity/rule-list"
+import { Button } from "@/components/ui/button"
+import { SelectField, TextField } from "@/components/ui/field"
+import { Panel } from "@/components/ui/panel"
+import { useAction } from "@/components/ui/use-action"
+import type { CheckLine } from "@/lib/core/findings/rules/find"
+import { clockText } from "@/lib/kernel/day-minutes"
+import { messageOfData } from "@/lib/kernel/sentence"
+import type { SeverityChoice } from "@/lib/kernel/severity"
+import { ZONES } from "@/lib/kernel/zones"
+import { chosenDays, enteredNotices } from "@/lib/core/office/rules/working-day"
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import { hoursAreRight, readClock } from "@/lib/core/venues/rules/hours"
+import { KindNames } from "./kind-names"
+import { OwnDays } from "./own-days"
+import { monthsOf, type PrivacyChoice, PrivacyFields } from "./privacy-fields"
+import type { Act } from "./types"
+
+/** One topic of the office's settings. The others are saved as they were read. */
+type Props = {
+  topic: "office" | "ownDays" | "kindNames" | "privacy" | "severities"
+  settings: OfficeSettings
+  checks: readonly CheckLine[]
+  save: Act<OfficeSettings>
+}
+
+export function OfficeForm({ topic, settings, checks, save }: Props) {
+  const t = useTranslations("bookings")
+  const events = useTranslations("events")
+  const [fields, setFields] = useState({
+    name: settings.name,
+    zone: settings.zone,
+    dayFrom: clockText(settings.dayFrom),
+    dayTo: clockText(settings.dayTo),
+    bookAhead: String(settings.bookAhead),
+  })
+  const [ownDays, setOwnDays] = useState(chosenDays(settings.ownDays))
+  const [severities, setSeverities] = useState<Chosen>(settings.severities)
+  const [kindNames, setKindNames] = useState(settings.kindNames)
+  const [privacy, setPrivacy] = useState<PrivacyChoice>({
+    maskPhones: settings.maskPhones,
+    eraseMonths: String(settings.eraseMonths),
+    auditMonths: String(settings.auditMonths),
+  })
+  const { eraseMonths, auditMonths } = monthsOf(privacy)
+  const { run, busy } = useAction(save, { done: t("office.saved") })
+  const set = (key: keyof typeof fields) => (event: { target: { value: string } }) =>
+    setFields((before) => ({ ...before, [key]: event.target.value }))
+  const dayFrom = readClock(fields.dayFrom)
+  const dayTo = readClock(fields.dayTo)
+  const hoursRight = dayFrom !== null && dayTo !== null && hoursAreRight({ opensAt: dayFrom, closesAt: dayTo })
+  const ahead = Number(fields.bookAhead)
+  const aheadRight = Number.isInteger(ahead) && ahead >= 1 && ahead <= 1100
+  const right = hoursRight && aheadRight && eraseMonths !== null && auditMonths !== null
+  const zones = ZONES.includes(fields.zone) ? ZONES : [fields.zone, ...ZONES]
+  return (
+    <form
+      method="post"
+      className="flex max-w-3xl flex-col gap-4"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (!right) return
+        const { name, zone } = fields
+        const chosen: Record<string, SeverityChoice> = {}
+        for (const [kind, severity] of Object.entries(severities)) if (severity !== "") chosen[kind] = severity
+        const kept = { maskPhones: privacy.maskPhones, eraseMonths, auditMonths }
+        const hours = { dayFrom, dayTo, bookAhead: ahead }
+        void run({ ...settings, name, zone, ...hours, ownDays, severities: chosen, kindNames, ...kept })
+      }}
+    >
+      {topic === "office" && (
+        <Panel title={t("office.office")} padded>
+          <div className="grid gap-3 sm:grid-cols-2">
+            <TextField
+              label={t("office.name")}
+              hint={t("office.nameHint")}
+              value={fields.name}
+              maxLength={60}
+              onChange={set("name")}
+              className="sm:col-span-2"
+            />
+            <SelectField label={t("office.zone")} value={fields.zone} onChange={set("zone")}>
+              {zones.map((zone) => (
+                <option key={zone} value={zone}>
+                  {events.has(`zone.${zone}`) ? messageOfData(events, `zone.${zone}`) : zone}
+                </option>
+              ))}
+            </SelectField>
+            <TextField
+              label={t("office.bookAhead")}
+              value={fields.bookAhead}
+              inputMode="numeric"
+              maxLength={4}
+              onChange={set("bookAhead")}
+              error={aheadRight ? undefined : t("office.bookAheadWrong")}
+            />
+            <TextField
+              label={t("office.dayFrom")}
+              value={fields.dayFrom}
+              maxLength={8}
+              onChange={set("dayFrom")}
+              error={dayFrom === null ? t("office.clockWrong") : undefined}
+            />
+            <TextField
+              label={t("office.dayTo")}
+              value={fields.dayTo}
+              maxLength={8}
+              onChange={set("dayTo")}
+              error={hoursRight ? undefined : t("office.hoursWrong")}
+            />
+          </div>
+        </Panel>
+      )}
+      {topic === "ownDays" && (
+        <Panel title={t("office.ownDays")} padded>
+          <OwnDays days={ownDays} notices={enteredNotices(settings.ownDays)} onChange={setOwnDays} />
+        </Panel>
+      )}
+      {topic === "kindNames" && (
+        <Panel title={t("office.kindNames")} aside={t("office.kindNamesLead")} padded>
+          <KindNames names={kindNames} onChange={setKindNames} />
+        </Panel>
+      )}
+      {topic === "privacy" && (
+        <Panel title={t("office.privacy")} aside={t("office.privacyLead")} padded>
+          <PrivacyFields choice={privacy} onChange={setPrivacy} />
+        </Panel>
+      )}
+      {topic === "severities" && (
+        <Panel title={t("office.severities")} aside={t("office.severitiesLead")}>
+          <RuleList checks={checks} chosen={severities} onChange={setSeverities} />
+        </Panel>
+      )}
+      <div>
+        <Button type="submit" tone="primary" busy={busy} disabled={!right}>
+          {t("office.save")}
+        </Button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,53 @@
+import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
+import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+
+/** The values of the search fields. */
+export type Query = {
+  day: string
+  from: string
+  to: string
+  people: string
+  layout: string
+  equipment: readonly string[]
+}
+
+/** A day of the plan with its label. */
+export type FinderDay = { iso: string; label: string; from: number; to: number }
+
+export function queryOf(ask: FinderAsk, slot: Interval, zone: string): Query {
+  return {
+    day: dayOf(fromMinutes(slot.from), zone),
+    from: timeOf(fromMinutes(slot.from), zone),
+    to: timeOf(fromMinutes(slot.to), zone),
+    people: ask.expected > 0 ? String(ask.expected) : "",
+    layout: ask.layout,
+    equipment: ask.equipment,
+  }
+}
+
+/** The time in the fields. An end before the start is on the next day. Null = no time. */
+export function slotOfQuery({ day, from, to }: Query, zone: string): Interval | null {
+  const start = instantOf(day, from, zone)
+  const end = instantOf(day, to, zone)
+  if (!start || !end) return null
+  const a = toMinutes(start)
+  const b = toMinutes(end)
+  return { from: a, to: b <= a ? b + DAY : b }
+}
+
+/** The request of the meeting (or an empty one), with the values of the fields. */
+export function askOfQuery(meeting: MeetingPlan | null, query: Query, minutes: number, prepared: Prepared): FinderAsk {
+  const own = meeting ? askOfMeeting(meeting, prepared) : adHocAsk({ minutes }, prepared.roster)
+  const people = Number(query.people)
+  return {
+    ...own,
+    minutes,
+    expected: Number.isInteger(people) && people > 0 ? people : own.expected,
+    layout: query.layout,
+    equipment: query.equipment,
+  }
+}

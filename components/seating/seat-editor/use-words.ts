@@ -1,0 +1,26 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { seatWords } from "@/components/seating/seat-map/seat-words"
+import { messageWith, plainValues } from "@/lib/kernel/sentence"
+import { reasonValues, wordValues } from "@/lib/seating/rules/word-values"
+import type { SeatingFinding, SeatingNote, SeatReason } from "@/lib/seating/schema"
+import type { Seat } from "@/lib/core/venues/schema"
+
+/** Formats the codes of the seating rules. */
+export function useSeatingWords() {
+  const t = useTranslations("seating")
+  const locale = useLocale()
+  const venues = useTranslations("venues")
+  return {
+    t,
+    seat: (seat: Seat | undefined): string => (seat ? seatWords(venues, seat) : t("noSeat")),
+    reason: (reason: SeatReason | null): string =>
+      reason
+        ? messageWith(t, `reasons.${reason.code}`, plainValues(reasonValues(reason), locale))
+        : t("reasons.by_hand"),
+    note: (note: SeatingNote): string => messageWith(t, `notes.${note.code}`, plainValues(wordValues(note), locale)),
+    finding: (finding: SeatingFinding): string =>
+      messageWith(t, `findings.${finding.code}`, plainValues(wordValues(finding), locale)),
+  }
+}

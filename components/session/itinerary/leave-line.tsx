@@ -1,0 +1,35 @@
+import type { Asked } from "@/lib/core/presence/queries/asked"
+import { isOpen, standingOf } from "@/lib/core/presence/rules/answer"
+import type { OwnWords } from "./own-words"
+import { PostForm } from "./post-form"
+import { StandingBadge } from "./receipt-forms"
+
+type Props = { words: OwnWords; link: string; leave: Asked; what: string }
+
+/** A request for leave beside what it is for: how it stands, why it was refused, and taking it back. */
+export function LeaveLine({ words, link, leave, what }: Props) {
+  const { t } = words
+  const standing = standingOf(leave)
+  return (
+    <div className="mt-[0.3em] flex flex-wrap items-center gap-x-3 gap-y-1 text-[0.9em]">
+      {what === "" ? null : <span>{what}</span>}
+      <StandingBadge words={words} standing={standing}>
+        {t(`leave.decision.${leave.decision}`)}
+      </StandingBadge>
+      {leave.decisionNote === "" ? null : <span>{t("decisionNote", { note: leave.decisionNote })}</span>}
+      {isOpen(standing) ? null : (
+        <PostForm
+          link={link}
+          name="withdraw-leave"
+          failed={t("postFailed")}
+          fields={{ presenceId: leave.id }}
+          className="no-print"
+        >
+          <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">
+            {t("leave.withdraw")}
+          </button>
+        </PostForm>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,18 @@
+import type { SeatMark as Mark } from "@/lib/session/itineraries/rules/mini-map"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import type { SeatWay } from "@/lib/core/venues/rules/seat-name"
+import type { OwnWords } from "./own-words"
+
+export type SeatView = {
+  /** The address of the hall's drawing, and of the page with the large plan. */
+  drawing: string
+  page: string
+  mark: Mark
+  way: SeatWay
+}
+
+/** "西门进，第 3 排，面向主席台左侧". */
+export function wayWords({ venues }: OwnWords, seat: NonNullable<ItineraryEntry["seat"]>, { way }: SeatView): string {
+  const values = { row: seat.row, at: seat.at ?? "row", side: venues(`way.side.${way.side}`), door: way.door ?? "" }
+  return way.door ? venues("way.full", values) : venues("way.noDoor", values)
+}

@@ -1,0 +1,113 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { useState } from "react"
+import { SelectField, TextField } from "@/components/ui/field"
+import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { Provisional } from "@/components/ui/provisional"
+import { leadDeadline, leadYears } from "@/lib/core/events/rules/lead-time"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { leadTimeOf, MOST_LEAD, type SpokenLead, spokenLead } from "@/lib/session/tasks/rules/lead"
+import { dueText } from "@/lib/session/tasks/rules/task"
+import type { TaskRecord } from "@/lib/session/tasks/schema"
+import { TASK_STAGES, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
+import type { TaskScene } from "./types"
+
+const COUNTINGS = ["date", "days", "hours", "minutes"] as const
+type Counting = (typeof COUNTINGS)[number]
+
+/** What these fields send besides the meeting: a day and a time, or an amount. A finished task has no `counting`. */
+export type TypedDeadline = {
+  stage: SpokenLead["stage"]
+  counting?: Counting
+  day?: string
+  time?: string
+  amount?: number
+}
+
+/** The meeting of a task, and its deadline as a date or as a lead time, of which the date is shown while it is typed. */
+export function DeadlineFields({
+  scene: { zone, meetings, leadGround },
+  given,
+}: {
+  scene: TaskScene
+  given: TaskRecord
+}) {
+  const t = useTranslations("tasks")
+  const locale = useLocale()
+  const done = given.status === "DONE"
+  const first = done ? null : spokenLead(given)
+  const [meetingId, setMeetingId] = useState(given.meetingId ?? "")
+  const [stage, setStage] = useState(first?.stage ?? given.stage)
+  const [chosen, setChosen] = useState<Counting>(first?.unit ?? "date")
+  const [amount, setAmount] = useState(String(first?.amount ?? 1))
+  const countings = COUNTINGS.filter((way) => way !== "days" || stage !== "during")
+  const unit = countings.includes(chosen) ? chosen : "hours"
+  const lead = unit === "date" || amount === "" ? null : leadTimeOf({ stage, unit, amount: Number(amount) })
+  const counted = lead && leadDeadline({ ...lead, meetingId: meetingId || null }, leadGround)
+  const due = given.dueAt ? new Date(given.dueAt) : null
+  const offered = meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
+  return (
+    <FieldGroup least={230}>
+      <SelectField
+        name="meetingId"
+        label={t("fields.meeting")}
+        value={meetingId}
+        onChange={({ target }) => setMeetingId(target.value)}
+      >
+        <option value="">{t("wholeEvent")}</option>
+        {namedOptions(offered.map(({ id, title }) => ({ id, name: title })))}
+      </SelectField>
+      <SelectField
+        name="stage"
+        label={t("fields.stage")}
+        value={stage}
+        onChange={({ target }) => setStage(target.value as typeof stage)}
+      >
+        {optionsFor(TASK_STAGES, (value) => t(`stages.${value}`))}
+      </SelectField>
+      {done ? null : (
+        <SelectField
+          name="counting"
+          label={t("leadTime.counting")}
+          value={unit}
+          onChange={({ target }) => setChosen(target.value as Counting)}
+        >
+          {optionsFor(countings, (value) => t(`leadTime.countings.${value}`))}
+        </SelectField>
+      )}
+      {unit === "date" ? (
+        <>
+          <TextField name="day" type="date" label={t("fields.dueDay")} defaultValue={due ? dayOf(due, zone) : ""} />
+          <TextField
+            name="time"
+            type="time"
+            label={t("fields.dueTime")}
+            defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME}
+          />
+        </>
+      ) : (
+        <TextField
+          name="amount"
+          type="number"
+          required
+          min={unit === "days" ? 1 : 0}
+          max={MOST_LEAD[unit]}
+          label={t("leadTime.amount", { stage, unit })}
+          hint={
+            lead && (
+              <>
+                {counted
+                  ? t("leadTime.gives", { due: dueText({ dueAt: counted.toISOString() }, zone, locale) })
+                  : t("leadTime.untimed")}
+                <Provisional years={leadYears({ ...lead, meetingId: meetingId || null }, leadGround)} />
+              </>
+            )
+          }
+          value={amount}
+          onChange={({ target }) => setAmount(target.value)}
+        />
+      )}
+    </FieldGroup>
+  )
+}

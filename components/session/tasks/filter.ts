@@ -1,0 +1,27 @@
+import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import type { TaskDto } from "@/lib/session/tasks/schema"
+
+export const SHOWS = ["open", "overdue", "unowned", "checklist", "done", "all"] as const
+export type Show = (typeof SHOWS)[number]
+/** `ownerId`: the tasks of this owner or helper; "" = all. `query`: part of a title, a meeting or a name. */
+export type TaskFilter = { show: Show; ownerId: string; query: string }
+
+const isShown: Record<Show, (task: TaskDto, now: Date) => boolean> = {
+  open: ({ status }) => status !== "DONE",
+  overdue: isOverdue,
+  unowned: ({ ownerId, status }) => !ownerId && status !== "DONE",
+  checklist: ({ proof }) => proof !== "words",
+  done: ({ status }) => status === "DONE",
+  all: () => true,
+}
+
+export function filteredTasks(tasks: readonly TaskDto[], filter: TaskFilter, now: Date): TaskDto[] {
+  const { show, ownerId } = filter
+  const query = filter.query.trim()
+  return tasks.filter(
+    (task) =>
+      isShown[show](task, now) &&
+      (ownerId === "" || task.ownerId === ownerId || task.helpers.some(({ id }) => id === ownerId)) &&
+      `${task.title}${task.meetingTitle}${task.ownerName}`.includes(query),
+  )
+}

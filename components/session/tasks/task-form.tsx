@@ -1,0 +1,151 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import type { ReactNode } from "react"
+import type { z } from "zod"
+import { ActionForm, FormDialog } from "@/components/ui/action-form"
+import { Dialog } from "@/components/ui/dialog"
+import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { TickGroups } from "@/components/ui/tick-groups"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { instantOf } from "@/lib/kernel/zoned"
+import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
+import { blankTask } from "@/lib/session/tasks/rules/task"
+import type { createTaskAsk, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
+import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
+import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
+import { OwnerSelect } from "./owner-select"
+import type { TaskScene } from "./types"
+
+type Typed = Omit<z.input<typeof createTaskAsk>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
+
+function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
+  return (
+    <details>
+      <summary className="min-h-7 text-blue">
+        {title} {count || ""}
+      </summary>
+      {children}
+    </details>
+  )
+}
+
+function KindFields({ given }: { given: TaskRecord }) {
+  const t = useTranslations("tasks")
+  return (
+    <FieldGroup>
+      <SelectField name="area" label={t("fields.area")} defaultValue={given.area}>
+        {optionsFor(WORK_AREAS, (area) => t(`areas.${area}`))}
+      </SelectField>
+      <SelectField name="proof" label={t("fields.proof")} defaultValue={given.proof}>
+        {optionsFor(TASK_PROOFS, (proof) => t(`proofs.${proof}`))}
+      </SelectField>
+      <SelectField name="priority" label={t("fields.priority")} defaultValue={given.priority}>
+        {optionsFor(["1", "2", "3"], (priority) => t(`priorities.${priority}`))}
+      </SelectField>
+      <TextField
+        name="position"
+        type="number"
+        min={0}
+        max={1e6}
+        label={t("fields.position")}
+        defaultValue={given.position}
+      />
+    </FieldGroup>
+  )
+}
+
+/** Creates or changes one task. */
+export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: TaskDto | null; onClose: () => void }) {
+  const t = useTranslations("tasks")
+  const { eventId, zone, staff, leaders, tasks, calledOff, actions } = scene
+  const given = task ?? blankTask("")
+  const others = [...tasks, ...calledOff.filter(({ id }) => given.afterIds.includes(id))]
+    .filter(({ id }) => id !== given.id)
+    .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
+  const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
+  const save = ({ counting, day = "", time, amount = 0, ...typed }: Typed) => {
+    const lead =
+      counting === "date"
+        ? { leadDays: null, leadMinutes: null }
+        : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
+    const ask = {
+      ...typed,
+      ...lead,
+      priority: Number(typed.priority),
+      dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
+    }
+    return task ? actions.update({ ...ask, taskId: task.id, revision: task.revision }) : actions.create(ask)
+  }
+  const remove = task && (
+    <FormDialog
+      tone="danger"
+      label={t("remove")}
+      about={task.title}
+      lead={t(task.files.length > 0 ? "removeWithFiles" : "removeLead")}
+      submit={t("remove")}
+      done={t("removed")}
+      action={actions.remove}
+      fixed={{ eventId, taskId: task.id }}
+      onDone={onClose}
+    />
+  )
+  return (
+    <Dialog open wide onClose={onClose} title={t(task ? "editTitle" : "new")} footer={remove}>
+      <ActionForm
+        action={save}
+        fixed={{ eventId }}
+        submit={t("save")}
+        done={t(task ? "saved" : "created")}
+        onDone={onClose}
+      >
+        <TextField name="title" label={t("fields.title")} defaultValue={given.title} maxLength={200} required />
+        <TextAreaField
+          name="standard"
+          rows={2}
+          label={t("fields.standard")}
+          placeholder={t("fields.standardHint")}
+          defaultValue={given.standard}
+          maxLength={1000}
+        />
+        <FieldGroup least={230}>
+          <OwnerSelect
+            name="ownerId"
+            label={t("fields.owner")}
+            empty={t("noOwner")}
+            staff={staff}
+            defaultValue={given.ownerId ?? ""}
+          />
+          <OwnerSelect
+            name="backupId"
+            label={t("fields.backup")}
+            empty={t("nobody")}
+            staff={staff}
+            defaultValue={given.backupId ?? ""}
+          />
+          <OwnerSelect
+            name="leaderId"
+            label={t("fields.leader")}
+            empty={t("nobody")}
+            staff={leaders}
+            defaultValue={given.leaderId ?? ""}
+          />
+        </FieldGroup>
+        <DeadlineFields scene={scene} given={given} />
+        <KindFields given={given} />
+        <Folded title={t("fields.helpers")} count={given.helperIds.length}>
+          <TickGroups
+            name="helperIds"
+            legend={t("fields.helpers")}
+            things={staff.map(({ id, name, groupName }) => ({ id, name, group: groupName || "—" }))}
+            given={given.helperIds}
+          />
+        </Folded>
+        <Folded title={t("fields.after")} count={afterIds.length}>
+          <TickGroups name="afterIds" legend={t("fields.after")} things={others} given={afterIds} least={250} />
+        </Folded>
+      </ActionForm>
+    </Dialog>
+  )
+}

@@ -1,0 +1,91 @@
+import { useLocale, useTranslations } from "next-intl"
+import { useRef, useState } from "react"
+import { nextTrip, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
+import type { DriverDeed, DriverTrip, DriverView } from "@/lib/cars/car-accounts/schema/driver"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_ZONE, dayLabel, dayOf, midnightOf } from "@/lib/kernel/zoned"
+import { OfflineFrame } from "../frame"
+import { useOffline } from "../use-offline"
+import { TripNews } from "./news"
+import { CARD, OpenTrip, type Phone, TripLine } from "./trip-cards"
+import { TroubleReport } from "./trouble"
+
+/** The next trip's button takes the place of the last one's: a second tap within this time is a slip of the thumb (milliseconds). */
+const DOUBLE_TAP = 600
+
+/** Those to come, soonest first, and then the others, latest first. */
+function inOrder(trips: readonly DriverTrip[]): DriverTrip[] {
+  const isOpen = ({ state }: DriverTrip): boolean => state === "PLANNED" || state === "UNDER_WAY"
+  return [...trips.filter(isOpen), ...trips.filter((trip) => !isOpen(trip)).reverse()]
+}
+
+/** A driver's phone: the next trip, whom to call, and the odometer out and in. */
+export function DriverPage() {
+  const t = useTranslations("carAccounts")
+  const locale = useLocale()
+  const offline = useOffline<DriverView, DriverDeed>()
+  const [openedId, setOpenedId] = useState("")
+  const lastIn = useRef(Number.NEGATIVE_INFINITY)
+  const { view } = offline
+  const zone = view?.zone ?? DEFAULT_ZONE
+  const now = new Date(offline.now())
+  const unsent = offline.pending.map(({ deed }) => deed)
+  const trips = withDeeds(view?.trips ?? [], unsent)
+  const startOfToday = toMinutes(midnightOf(now, zone))
+  const next = nextTrip(trips, startOfToday)
+  const shown = trips.find(({ id, state }) => id === openedId && (state === "PLANNED" || state === "UNDER_WAY")) ?? next
+  const record = (deed: DriverDeed): void => {
+    if (deed.kind === "out" && performance.now() - lastIn.current < DOUBLE_TAP) return
+    if (deed.kind === "in") lastIn.current = performance.now()
+    void offline.record(deed)
+  }
+  const phone: Phone = { zone, now, record }
+  const describe = (deed: DriverDeed): string => {
+    const readings = deed.kind === "correct" ? [deed.outKm, deed.inKm] : "km" in deed ? [deed.km] : []
+    const ticket = trips.find(({ id }) => id === deed.tripId)?.ticket
+    return [ticket, t(deed.kind === "correct" ? "correct" : `phone.${deed.kind}`), ...readings]
+      .filter((part) => part || part === 0)
+      .join(" ")
+  }
+  const count = trips.filter(
+    ({ state, from }) => state !== "CANCELLED" && dayOf(fromMinutes(from), zone) === dayOf(now, zone),
+  ).length
+  const title = view ? [view.name, shown?.vehicle].filter(Boolean).join(" · ") : t("phone.title")
+  return (
+    <OfflineFrame
+      offline={offline}
+      zone={zone}
+      describe={describe}
+      title={title}
+      lead={view && t("phone.lead", { day: dayLabel(now, zone, locale), count })}
+    >
+      {view ? (
+        <>
+          <TripNews trips={view.trips} phone={phone} since={startOfToday} />
+          {shown ? (
+            <OpenTrip key={shown.id} trip={shown} phone={phone} isNext={shown === next} />
+          ) : (
+            <p className={`${CARD} m-0`}>{t("phone.nothing")}</p>
+          )}
+          <ul className="m-0 flex list-none flex-col gap-2 p-0">
+            {inOrder(trips.filter((trip) => trip !== shown)).map((trip) => (
+              <TripLine
+                key={trip.id}
+                trip={trip}
+                phone={phone}
+                isUnsent={unsent.some(({ tripId }) => tripId === trip.id)}
+                onOpen={() => {
+                  setOpenedId(trip.id)
+                  scrollTo(0, 0)
+                }}
+              />
+            ))}
+          </ul>
+          {shown ? (
+            <TroubleReport tripId={shown.id} phone={phone} isUnsent={unsent.some((deed) => "note" in deed)} />
+          ) : null}
+        </>
+      ) : null}
+    </OfflineFrame>
+  )
+}

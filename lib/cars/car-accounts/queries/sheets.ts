@@ -1,0 +1,120 @@
+import { z } from "zod"
+import { travelBetween } from "@/lib/cars/cars/queries/fleet"
+import { requestsOf } from "@/lib/cars/cars/queries/requests"
+import { tripsOf } from "@/lib/cars/cars/queries/trips"
+import { dayIn, headsOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { driveIn } from "@/lib/cars/cars/rules/roads"
+import { VEHICLE_KINDS } from "@/lib/cars/cars/schema/fleet"
+import type { CarRequest } from "@/lib/cars/cars/schema/request"
+import type { Trip } from "@/lib/cars/cars/schema/trip"
+import type { Travel } from "@/lib/cars/dispatch/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { type Interval, uncovered } from "@/lib/kernel/interval"
+import { pick } from "@/lib/kernel/pick"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { openDoubts } from "../rules/readings"
+import { THE_OFFICE } from "../schema/money"
+import { type SheetRide, type TripSheet, tripChanges } from "../schema/register"
+import { entriesOf } from "./entries"
+import { readingsOf } from "./readings"
+
+const kindOf = z.enum(VEHICLE_KINDS)
+
+function byId<Row extends { id: string }>(rows: readonly Row[]): (id: string) => Row {
+  const known = new Map(rows.map((row) => [row.id, row]))
+  return (id) => {
+    const row = known.get(id)
+    if (!row) throw new Error(`A trip refers to ${id}, which was not read.`)
+    return row
+  }
+}
+
+/** From setting the riders down until they start back; null unless the car waits for them. */
+function waitOf({ stops }: Trip, { id, shape }: CarRequest): Interval | null {
+  const own = shape === "WAIT" ? stops.filter(({ requestId }) => requestId === id) : []
+  const from = own.find(({ leg, kind }) => leg === "OUT" && kind === "DROP_OFF")?.at
+  const to = own.find(({ leg, kind }) => leg === "BACK" && kind === "PICK_UP")?.at
+  return from !== undefined && to !== undefined && from < to ? { from, to } : null
+}
+
+const minutesOf = (spans: readonly Interval[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0)
+
+function rideOf(trip: Trip, request: CarRequest, travel: Travel, phones: ReadonlyMap<string, string>): SheetRide {
+  const legs = trip.stops.filter(({ requestId, kind }) => requestId === request.id && kind === "PICK_UP").length
+  const wait = waitOf(trip, request)
+  return {
+    ...pick(request, ["contact", "purpose", "holidayReason", "approvedByName", "originKey"]),
+    requestId: request.id,
+    who: whoOf(request),
+    heads: headsOf(request),
+    riders: request.riders.map(({ personId, name }) => ({ name, phone: phones.get(personId) ?? "" })),
+    payer: request.payer ? { ...request.payer, name: request.payerName } : THE_OFFICE,
+    metres: legs * (driveIn({ travel }, request.fromId, request.toId)?.metres ?? 0),
+    waitingMinutes: wait ? minutesOf([wait]) : 0,
+  }
+}
+
+/** Trips with all that is known of them, earliest first. The caller checks the right, also for phones and addresses. */
+export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<TripSheet[]> {
+  const trips = await tripsOf(tx, where)
+  if (trips.length === 0) return []
+  const office = await officeSettingsOf(tx)
+  // Distances only weigh the shares of those who rode together.
+  const shared = trips.filter(({ stops }) => stops.some(({ requestId }) => requestId !== stops[0]?.requestId))
+  const travel = await travelBetween(tx, [
+    ...new Set(shared.flatMap(({ stops }) => stops.map(({ placeId }) => placeId))),
+  ])
+  const onTrips = { stops: { some: { trip: where } } }
+  const requestOf = byId(await requestsOf(tx, onTrips))
+  const placeOf = byId(await tx.place.findMany({ where: onTrips }))
+  const vehicleOf = byId(await tx.vehicle.findMany())
+  const driverOf = byId(
+    await tx.driver.findMany({ select: { id: true, person: { select: { name: true, phone: true } } } }),
+  )
+  const riders = await tx.carRider.findMany({
+    where: { request: onTrips },
+    select: { personId: true, person: { select: { phone: true } } },
+  })
+  const phones = new Map(riders.map(({ personId, person }) => [personId, person.phone]))
+  const ofTrips = <Row extends { tripId: string | null }>(rows: readonly Row[]) =>
+    groupedBy(rows, ({ tripId }) => tripId)
+  const records = ofTrips(await tx.tripRecord.findMany({ where: { trip: where } }))
+  const readings = ofTrips(await readingsOf(tx, { ids: trips.map(({ id }) => id) }))
+  const entries = ofTrips(await entriesOf(tx, { trip: where }))
+  const corrections = ofTrips(
+    await tx.tripCorrection.findMany({
+      where: { trip: where },
+      omit: { transactionId: true },
+      orderBy: [{ at: "asc" }, { id: "asc" }],
+    }),
+  )
+  return trips.map((trip) => {
+    const requests = [...new Set(trip.stops.map(({ requestId }) => requestId))].map(requestOf)
+    const waits = requests.flatMap((request) => waitOf(trip, request) ?? [])
+    const vehicle = vehicleOf(trip.vehicleId)
+    const [reading] = readings.get(trip.id) ?? []
+    return {
+      ...pick(trip, ["id", "ticket", "state", "revision", "from", "to"]),
+      day: dayIn(office, trip.from),
+      plannedMetres: trip.metres,
+      waitingMinutes: waits.length > 0 ? minutesOf([trip]) - minutesOf(uncovered(trip, waits)) : 0,
+      vehicle: { ...pick(vehicle, ["id", "name", "plate", "hired"]), kind: kindOf.parse(vehicle.kind) },
+      driver: trip.driverId ? { id: trip.driverId, ...driverOf(trip.driverId).person } : null,
+      stops: trip.stops.map((stop) => {
+        const { name, address, home } = placeOf(stop.placeId)
+        return { ...stop, place: name, address, home, who: whoOf(requestOf(stop.requestId)) }
+      }),
+      rides: requests.map((request) => rideOf(trip, request, travel, phones)),
+      record: records.get(trip.id)?.[0] ?? null,
+      lastKm: reading?.lastKm ?? null,
+      doubts: reading ? openDoubts(reading) : [],
+      entries: entries.get(trip.id) ?? [],
+      corrections: (corrections.get(trip.id) ?? []).map((row) => ({ ...row, changes: tripChanges.parse(row.changes) })),
+    }
+  })
+}
+
+export const sheetOf = async (tx: Tx, tripId: string): Promise<TripSheet | undefined> =>
+  (await sheetsOf(tx, { id: tripId }))[0]

@@ -1,0 +1,121 @@
+import { maySeeTrips } from "@/lib/cars/cars/policy"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { dayAndTime, dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
+import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { allowancesOf } from "../rules/allowance"
+import { openDoubts } from "../rules/readings"
+import { payerKey } from "../schema/money"
+import { settleReport } from "../store/register"
+import { warningText } from "../templates/words"
+import { deskOf } from "./desk"
+import { daysIn, entriesOf } from "./entries"
+import { readingsOf } from "./readings"
+
+/** Older trips are left to the register. */
+const DAYS = 60
+/** An allowance is named for so many days after something was charged to it. */
+const WARNED_DAYS = 7
+const marks = "cars"
+
+async function reports({ actor, now, locale, zone }: WaitingAsk): Promise<WaitingItem[]> {
+  const t = wordsFor(locale, "carAccounts")
+  const open = await db().driverReport.findMany({
+    where: { settledAt: null },
+    include: {
+      trip: { include: { vehicle: true, driver: { select: { person: { select: { name: true, phone: true } } } } } },
+    },
+  })
+  return open.map(({ nonce, kind, note, at, trip }) => ({
+    code: "driver_report",
+    id: nonce,
+    due: now,
+    kind: t("toDo.kind"),
+    sentence: messageOfData(t, `toDo.${kind}`, { vehicle: trip.vehicle.name, name: trip.driver?.person.name ?? "" }),
+    detail: [dayAndTime(at, zone, locale), note, trip.driver?.person.phone].filter(Boolean).join(" · "),
+    href: `/cars?day=${dayOf(trip.startsAt, zone)}`,
+    button: t("toDo.seen"),
+    marks,
+    press: { done: t("toDo.seenDone"), settle: () => settleReport(actor, nonce, now) },
+  }))
+}
+
+/** Trips whose readings are doubted, and those that ended before today without any. Each kind is one item, which leads to its first trip. */
+async function readings({ now, locale, zone }: WaitingAsk, since: Date): Promise<WaitingItem[]> {
+  const t = wordsFor(locale, "carAccounts")
+  const [recorded, unfinished] = await Promise.all([
+    readingsOf(db(), { since }),
+    db().trip.findMany({
+      where: {
+        startsAt: { gte: since },
+        endsAt: { lt: midnightOf(now, zone) },
+        state: { in: ["PLANNED", "UNDER_WAY"] },
+      },
+      select: { id: true },
+      orderBy: { startsAt: "asc" },
+    }),
+  ])
+  const doubted = recorded
+    .filter((row) => openDoubts(row).length > 0)
+    .map(({ tripId }) => tripId)
+    .sort()
+  const item = (code: "doubted" | "unrecorded", [first, ...others]: readonly string[]): WaitingItem[] =>
+    first
+      ? [
+          {
+            code: `trips_${code}`,
+            id: first,
+            due: null,
+            kind: t("toDo.kind"),
+            sentence: t(`toDo.${code}`, { count: others.length + 1 }),
+            detail: "",
+            href: `/cars/register/${first}`,
+            button: t("toDo.open"),
+            marks,
+          },
+        ]
+      : []
+  return [
+    ...item("doubted", doubted),
+    ...item(
+      "unrecorded",
+      unfinished.map(({ id }) => id),
+    ),
+  ]
+}
+
+async function warnings({ now, locale, zone }: WaitingAsk, today: string): Promise<WaitingItem[]> {
+  const t = wordsFor(locale, "carAccounts")
+  const year = Number(today.slice(0, 4))
+  const granted = { carEntries: { some: { kind: "GRANT", day: daysIn(year) } } }
+  const entries = await entriesOf(db(), { day: daysIn(year), OR: [{ person: granted }, { unit: granted }] })
+  const since = daysLater(now, -WARNED_DAYS, zone)
+  const lately = new Set(entries.filter(({ at }) => fromMinutes(at) > since).map(({ payer }) => payerKey(payer)))
+  return allowancesOf(entries, year, today)
+    .filter(({ warning, payer }) => warning !== null && lately.has(payerKey(payer)))
+    .map((allowance) => ({
+      code: "allowance_warning",
+      id: payerKey(allowance.payer),
+      due: null,
+      kind: t("toDo.kind"),
+      sentence: t("toDo.allowance", { name: allowance.payer.name, warning: warningText(t, allowance, locale) }),
+      detail: "",
+      href: "/cars/allowances",
+      button: t("toDo.open"),
+      marks,
+    }))
+}
+
+/** For the dispatcher: what drivers report, and readings that are missing or doubted. For those who keep the accounts: allowances that will not last. */
+export const waiting: Waiting = async (ask) => {
+  const since = daysLater(ask.now, -DAYS, ask.zone)
+  if (!maySeeTrips(ask.actor)) return []
+  if (!(await db().trip.findFirst({ where: { startsAt: { gte: since } }, select: { id: true } }))) return []
+  const desk = await deskOf(ask.actor, ask.now)
+  if (!desk?.mayKeep) return []
+  return (
+    await Promise.all([...(desk.mayRecord ? [reports(ask), readings(ask, since)] : []), warnings(ask, desk.today)])
+  ).flat()
+}

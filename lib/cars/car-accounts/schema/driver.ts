@@ -1,0 +1,45 @@
+import { z } from "zod"
+import type { TripState } from "@/lib/cars/cars/schema/trip"
+import { idInput } from "@/lib/core/events/schema"
+import { MOST_PRICE_FEN } from "../rules/price"
+import { MOST_ODOMETER, type ReadingsInRow } from "../rules/readings"
+import { noteInput } from "./money"
+
+const km = z.int().min(0).max(MOST_ODOMETER)
+const extraFen = z.int().min(0).max(MOST_PRICE_FEN)
+const tripId = idInput
+
+/** What a driver's phone records. Phones keep these across releases. */
+export const driverDeed = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("out"), tripId, km }),
+  z.object({ kind: z.literal("in"), tripId, km, extraFen }),
+  z.object({ kind: z.literal("notOut"), tripId }),
+  z.object({ kind: z.literal("correct"), tripId, outKm: km, inKm: km.nullable(), extraFen, reason: noteInput }),
+  z.object({ kind: z.enum(["breakdown", "delay"]), tripId, note: noteInput }),
+])
+export type DriverDeed = z.output<typeof driverDeed>
+
+export const driverLinkAsk = z.object({ personId: idInput, wanted: z.boolean() })
+
+/** Instants are minutes since the epoch. */
+export type DriverTrip = ReadingsInRow & {
+  readonly id: string
+  readonly ticket: string
+  readonly state: TripState
+  readonly from: number
+  readonly to: number
+  readonly vehicleId: string
+  readonly vehicle: string
+  readonly extraFen: number
+  readonly drivenMetres: number | null
+  readonly stops: readonly Readonly<{ at: number; place: string; address: string; boards: boolean; who: string }>[]
+  /** The car waits for its riders until then. */
+  readonly waitsUntil: number | null
+  readonly calls: readonly Readonly<{ name: string; phone: string }>[]
+}
+
+export type DriverView = { readonly name: string; readonly zone: string; readonly trips: readonly DriverTrip[] }
+
+/** A phone shows finished trips of so many days, and coming ones of so many. */
+export const DAYS_BACK = 3
+export const DAYS_AHEAD = 7

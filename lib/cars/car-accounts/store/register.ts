@@ -1,0 +1,158 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { mayDispatch } from "@/lib/cars/cars/policy"
+import { releaseVehicle } from "@/lib/cars/cars/store/holds"
+import { withCars } from "@/lib/cars/cars/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { instantOfField, type Zone } from "@/lib/kernel/zoned"
+import { TRIP } from "@/lib/core/holds/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { findPayer, payersFor } from "../queries/payers"
+import { sheetOf } from "../queries/sheets"
+import { readingsKey } from "../rules/readings"
+import { tripSeen } from "../rules/sheet"
+import { type Payer, payerKey } from "../schema/money"
+import type { answerAsk, Measures, RecordValues, recordAsk, TripSheet, withdrawAsk } from "../schema/register"
+import { changeTrip, removeRecord, storeRecord, tripSubject } from "./change-trip"
+import type { Writing } from "./post"
+
+type RecordAsk = z.output<typeof recordAsk>
+
+/** Runs `work` for the dispatcher on a trip that is still as the form showed it. Refusals: not_allowed, register_no_trip, register_stale. */
+const withTrip = <T>(
+  actor: Actor,
+  { tripId, seen }: { tripId: string; seen: string },
+  now: Date,
+  work: (writing: Writing, trip: TripSheet) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> =>
+  withCars<T>(actor, mayDispatch, async (tx) => {
+    const trip = await sheetOf(tx, tripId)
+    if (!trip) return refuse({ code: "register_no_trip" })
+    return tripSeen(trip) === seen ? work({ tx, actor, now }, trip) : refuse({ code: "register_stale" })
+  })
+
+/** The readings or else the stated distance of a form, with its amounts. */
+export function measured({
+  outKm,
+  inKm,
+  kilometres,
+  statedFen,
+  extraFen,
+}: Measures): Outcome<Omit<RecordValues, "outAt" | "inAt">> {
+  const hasReadings = outKm !== null || inKm !== null
+  if (!hasReadings && kilometres === undefined) return refuse({ code: "reading_missing", input: "outKm" })
+  if (hasReadings && kilometres !== undefined) return refuse({ code: "reading_and_distance", input: "kilometres" })
+  const statedMetres = kilometres === undefined ? null : Math.round(kilometres * 1000)
+  return accept({ outKm, inKm, statedMetres, statedFen, extraFen: extraFen ?? 0 })
+}
+
+function valuesOf(trip: TripSheet, ask: RecordAsk, zone: Zone, now: Date): Outcome<RecordValues> {
+  const measures = measured(ask)
+  if (!measures.ok) return measures
+  const instant = (typed: string, stored: Date | null | undefined, planned: number): Date | null => {
+    if (typed === "") return stored ?? new Date(Math.min(+fromMinutes(planned), +now))
+    const given = instantOfField(typed, zone)
+    return given && stored && toMinutes(given) === toMinutes(stored) ? stored : given
+  }
+  const outAt = instant(ask.outAt, trip.record?.outAt, trip.from)
+  if (!outAt || outAt > now) return refuse({ code: "register_time_ahead", input: "outAt" })
+  if (ask.inKm === null && ask.kilometres === undefined) return accept({ ...measures.value, outAt, inAt: null })
+  const inAt = instant(ask.inAt, trip.record?.inAt, trip.to)
+  if (!inAt || inAt > now) return refuse({ code: "register_time_ahead", input: "inAt" })
+  if (toMinutes(inAt) < toMinutes(outAt) && ask.inAt !== "") return refuse({ code: "register_in_first", input: "inAt" })
+  return accept({ ...measures.value, outAt, inAt: new Date(Math.max(+inAt, +outAt)) })
+}
+
+/** The columns of a request that name its payer. */
+export const requestPayer = ({ kind, id }: Payer) => ({
+  payerPersonId: kind === "person" ? id : null,
+  payerUnitId: kind === "unit" ? id : null,
+  payerEventId: kind === "event" ? id : null,
+})
+
+/** Corrects who drove which vehicle, and for whom. */
+async function correctParties({ tx, actor }: Writing, trip: TripSheet, ask: RecordAsk): Promise<Outcome<null>> {
+  const vehicleId = ask.vehicleId || trip.vehicle.id
+  const driverId = ask.driverId || (trip.driver?.id ?? null)
+  if (vehicleId !== trip.vehicle.id || driverId !== (trip.driver?.id ?? null)) {
+    if ((await tx.vehicle.count({ where: { id: vehicleId } })) === 0) return refuse({ code: "no_such_vehicle" })
+    if (driverId && (await tx.driver.count({ where: { id: driverId } })) === 0)
+      return refuse({ code: "no_such_driver" })
+    await tx.trip.update({ where: { id: trip.id }, data: { vehicleId, driverId, revision: { increment: 1 } } })
+    await releaseVehicle(tx, TRIP, [trip.id])
+  }
+  for (const { requestId, purpose, payer } of ask.rides) {
+    const ride = trip.rides.find((known) => known.requestId === requestId)
+    if (!ride) return refuse({ code: "register_stale" })
+    const isSamePayer = payerKey(payer) === payerKey(ride.payer)
+    if (isSamePayer && purpose === ride.purpose) continue
+    if (!isSamePayer && !findPayer(await payersFor(actor, tx), payer)) return refuse({ code: "account_no_payer" })
+    await tx.carRequest.update({
+      where: { id: requestId },
+      data: { ...requestPayer(payer), purpose, revision: { increment: 1 } },
+    })
+  }
+  return accept(null)
+}
+
+async function keepAnswer({ tx }: Writing, trip: TripSheet, answer: string): Promise<void> {
+  if (!trip.record) return
+  const answeredFor = readingsKey({ ...trip, ...trip.record })
+  await tx.tripRecord.update({ where: { tripId: trip.id }, data: { answer, answeredFor } })
+}
+
+/** Refuses with the first doubt about readings that were just typed, unless they come with an answer. */
+export async function queryDoubts(writing: Writing, trip: TripSheet, answer: string): Promise<Outcome<null>> {
+  const [doubt] = trip.doubts
+  if (doubt && answer === "") return refuse(doubt)
+  if (doubt) await keepAnswer(writing, trip, answer)
+  return accept(null)
+}
+
+/** The dispatcher enters a trip's readings, or corrects a finished trip. */
+export const recordTrip = (actor: Actor, ask: RecordAsk, now: Date): Promise<Outcome<null>> =>
+  withTrip<null>(actor, ask, now, async (writing, trip) => {
+    const values = valuesOf(trip, ask, (await officeSettingsOf(writing.tx)).zone, now)
+    if (!values.ok) return values
+    const changed = await changeTrip(writing, trip, ask.reason, async () => {
+      const corrected = trip.state === "DONE" ? await correctParties(writing, trip, ask) : accept(null)
+      return corrected.ok ? storeRecord(writing, trip, values.value) : corrected
+    })
+    if (!changed.ok) return changed
+    const isRetyped = ask.outKm !== trip.record?.outKm || ask.inKm !== trip.record?.inKm
+    return isRetyped || ask.answer !== "" ? queryDoubts(writing, changed.value, ask.answer) : accept(null)
+  })
+
+/** Says why the doubtful readings of a trip are right. */
+export const answerDoubts = (actor: Actor, ask: z.output<typeof answerAsk>, now: Date): Promise<Outcome<null>> =>
+  withTrip<null>(actor, ask, now, async (writing, trip) => {
+    if (trip.doubts.length === 0) return refuse({ code: "register_stale" })
+    await keepAnswer(writing, trip, ask.answer)
+    await writeAudit(writing.tx, actor, {
+      action: "car_register.answer",
+      subject: tripSubject(trip),
+      after: { reason: ask.answer },
+    })
+    return accept(null)
+  })
+
+/** Takes back what was recorded of a trip, with its costs. */
+export const withdrawRecord = (actor: Actor, ask: z.output<typeof withdrawAsk>, now: Date): Promise<Outcome<null>> =>
+  withTrip<null>(actor, ask, now, async (writing, trip) => {
+    if (!trip.record) return refuse({ code: "register_stale" })
+    const changed = await changeTrip(writing, trip, ask.reason, () => removeRecord(writing, trip))
+    return changed.ok ? accept(null) : changed
+  })
+
+/** The dispatcher has seen a driver's report of a breakdown or a delay. */
+export const settleReport = (actor: Actor, nonce: string, now: Date): Promise<Outcome<null>> =>
+  withCars<null>(actor, mayDispatch, async (tx) => {
+    const report = await tx.driverReport.findFirst({ where: { nonce, settledAt: null } })
+    const trip = report && (await sheetOf(tx, report.tripId))
+    if (!trip) return accept(null)
+    await tx.driverReport.update({ where: { nonce }, data: { settledAt: now } })
+    await writeAudit(tx, actor, { action: "car_register.report_seen", subject: tripSubject(trip) })
+    return accept(null)
+  })

@@ -1,0 +1,244 @@
+import type { MessageKey } from "next-intl"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { yuanText } from "@/lib/kernel/money"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { timeOf } from "@/lib/kernel/zoned"
+import type { AllowanceYear, Statements } from "../queries/allowances"
+import type { Register } from "../queries/register"
+import type { VehicleAccounts } from "../queries/vehicle-accounts"
+import type { Statement } from "../rules/allowance"
+import { costOf, standingEntries } from "../rules/entries"
+import { routeOf } from "../rules/phone"
+import type { Price } from "../rules/price"
+import { metresDriven, purposeOf, whoRides } from "../rules/sheet"
+import { EXPENSE_KINDS } from "../schema/money"
+import type { TripSheet } from "../schema/register"
+import type { Wording } from "./slips"
+import { entryText, monthText, payerName, pricedVehicles, sharesText, warningText } from "./words"
+
+/** In a spreadsheet amounts are numbers, so that they can be added. */
+export type TableWording = Wording & { readonly format: "pdf" | "xlsx" }
+type Column = MessageKey<"carAccounts.columns">
+
+const amountOf =
+  ({ format, locale }: TableWording) =>
+  (fen: number): string | number =>
+    format === "xlsx" ? fen / 100 : yuanText(fen, locale, { withFen: true })
+
+/** Headings with their widths. */
+export const columnsOf = ({ t }: Wording, widths: Partial<Record<Column, number>>): [string, number][] =>
+  Object.entries(widths).map(([name, width]) => [messageOfData(t, `columns.${name}`), width])
+
+const sumBy = <Row>(rows: readonly Row[], value: (row: Row) => number): number =>
+  rows.reduce((sum, row) => sum + value(row), 0)
+
+function registerRow(trip: TripSheet, wording: TableWording): (string | number)[] {
+  const { t, zone, locale } = wording
+  const { record } = trip
+  const amount = amountOf(wording)
+  const metres = metresDriven(trip)
+  const isDone = trip.state === "DONE"
+  return [
+    trip.day,
+    trip.ticket,
+    trip.vehicle.name,
+    trip.driver?.name ?? "",
+    whoRides(trip),
+    purposeOf(trip),
+    routeOf(trip),
+    timeOf(record?.outAt ?? fromMinutes(trip.from), zone),
+    timeOf(record?.inAt ?? fromMinutes(trip.to), zone),
+    record?.outKm ?? "",
+    record?.inKm ?? "",
+    metres === null ? "" : metres / 1000,
+    isDone ? amount(costOf(trip.entries) - (record?.extraFen ?? 0)) : "",
+    isDone ? amount(record?.extraFen ?? 0) : "",
+    sharesText(t, trip, locale),
+    t(trip.doubts.length > 0 ? "states.doubted" : `states.${trip.state}`),
+  ]
+}
+
+/** 行车记录 of a month or a year, with its sums. */
+export function registerPaper({ trips, period }: Register, wording: TableWording): ReportPaper {
+  const { t, officeName } = wording
+  const amount = amountOf(wording)
+  const done = trips.filter(({ state }) => state === "DONE")
+  const extra = sumBy(done, ({ record }) => record?.extraFen ?? 0)
+  const sums = [
+    sumBy(done, (trip) => metresDriven(trip) ?? 0) / 1000,
+    amount(sumBy(done, ({ entries }) => costOf(entries)) - extra),
+    amount(extra),
+  ]
+  const widths = {
+    day: 6.5,
+    ticket: 6.4,
+    vehicle: 4,
+    driver: 4.4,
+    riders: 5,
+    purpose: 6,
+    route: 9,
+    outAt: 3.8,
+    inAt: 3.8,
+    outKm: 4.6,
+    inKm: 4.6,
+    km: 4,
+    fare: 5.2,
+    extra: 4.4,
+    shares: 8,
+    state: 4.4,
+  }
+  const rows = [
+    ...trips.map((trip) => registerRow(trip, wording)),
+    [t("total"), ...Array<string>(10).fill(""), ...sums, "", ""],
+  ]
+  return {
+    title: `${t("register.title")} ${period}`,
+    subtitle: officeName,
+    landscape: true,
+    blocks: [reportTable("", columnsOf(wording, widths), rows)],
+  }
+}
+
+/** The lines of one payer's month, each with the balance after it. The screen, the paper and the personal page show the same. */
+export function statementLines(
+  { entries, opening }: Statement,
+  trips: Statements["trips"],
+  { t, locale }: Pick<Wording, "t" | "locale">,
+) {
+  const standing = new Set(standingEntries(entries))
+  let balance = opening
+  return entries.map((entry) => {
+    const trip = trips.get(entry.tripId ?? "")
+    const stands = standing.has(entry)
+    balance += entry.fen
+    return { entry, stands, balance, ticket: trip?.ticket ?? "", text: entryText(t, entry, trip, stands, locale) }
+  })
+}
+
+/** 月度对账单: the sums of all payers, and then each one's lines: on paper a page to sign for each, in a spreadsheet one sheet for all. */
+export function statementPaper({ month, statements, trips }: Statements, wording: TableWording): ReportPaper {
+  const { t, locale, officeName, format } = wording
+  const amount = amountOf(wording)
+  const title = t("statement.paper", { month: monthText(month, locale) })
+  const sums = (own: Statement) => {
+    const ofAllowance = (fen: number) => (own.hasAllowance ? amount(fen) : "")
+    return [
+      payerName(t, own.payer),
+      ofAllowance(own.opening),
+      ofAllowance(own.granted),
+      amount(own.used),
+      ofAllowance(own.closing),
+    ]
+  }
+  const heads = columnsOf(wording, { payer: 8, opening: 6, added: 6, spent: 6, closing: 6 })
+  const total = [t("total"), "", "", amount(sumBy(statements, ({ used }) => used)), ""]
+  const summary = reportTable(t("statement.summary"), heads, [...statements.map(sums), total])
+  const widths = { day: 5, ticket: 5, text: 16, amount: 5.5, balance: 5.5 }
+  const lines = (own: Statement) =>
+    statementLines(own, trips, wording).map(({ entry, ticket, text, balance }) => [
+      entry.day,
+      ticket,
+      text,
+      amount(entry.fen),
+      own.hasAllowance ? amount(balance) : "",
+    ])
+  const [only, other] = statements
+  const named = only && !other ? `${title} ${payerName(t, only.payer)}` : title
+  if (format === "xlsx") {
+    const all = statements.flatMap((own) => lines(own).map((line) => [payerName(t, own.payer), ...line]))
+    return {
+      title: named,
+      subtitle: officeName,
+      blocks: [summary, reportTable(t("statement.lines"), columnsOf(wording, { payer: 8, ...widths }), all)],
+    }
+  }
+  const page = (own: Statement): ReportBlock[] => [
+    reportTable("", heads, [sums(own)]),
+    own.entries.length > 0
+      ? reportTable(t("statement.lines"), columnsOf(wording, widths), lines(own))
+      : { kind: "text", text: t("statement.noLines") },
+    { kind: "signatures", labels: [t("statement.signKeeper"), t("statement.signPayer")] },
+  ]
+  const pages = statements.flatMap((own): ReportBlock[] => [
+    { kind: "page", text: `${title} ${payerName(t, own.payer)}` },
+    ...page(own),
+  ])
+  return { title: named, subtitle: officeName, blocks: only && !other ? page(only) : [summary, ...pages] }
+}
+
+/** The allowances of a year, with forecasts and what was saved. */
+export function allowancesPaper({ year, allowances }: AllowanceYear, wording: TableWording): ReportPaper {
+  const { t, locale, officeName } = wording
+  const amount = amountOf(wording)
+  const rows = allowances.map((own) => [
+    own.payer.name,
+    ...[own.granted, own.used, own.balance].map(amount),
+    own.forecast === null ? "" : amount(own.forecast),
+    amount(own.saved),
+    warningText(t, own, locale),
+  ])
+  const sum = (key: "granted" | "used" | "balance" | "saved") => amount(sumBy(allowances, (own) => own[key]))
+  const total = [t("total"), sum("granted"), sum("used"), sum("balance"), "", sum("saved"), ""]
+  const widths = { payer: 6, granted: 6, used: 6, balance: 6, forecast: 6, saved: 6, warning: 8 }
+  return {
+    title: `${t("allowances.title")} ${year}`,
+    subtitle: officeName,
+    blocks: [reportTable("", columnsOf(wording, widths), [...rows, total])],
+  }
+}
+
+/** 单车核算: each vehicle's year, and its single expenses. */
+export function vehicleAccountsPaper(
+  { year, accounts, expenses, vehicles }: VehicleAccounts,
+  wording: TableWording,
+): ReportPaper {
+  const { t, officeName } = wording
+  const amount = amountOf(wording)
+  const heads: [string, number][] = [
+    ...columnsOf(wording, { vehicle: 5, trips: 3, km: 5, litres: 4, consumption: 4 }),
+    ...EXPENSE_KINDS.map((kind): [string, number] => [t(`expenseKinds.${kind}`), 5]),
+    ...columnsOf(wording, { extra: 5, sum: 5, perKm: 4 }),
+  ]
+  const sums = accounts.map((own) => [
+    own.vehicle.name,
+    own.trips,
+    own.metres / 1000,
+    own.litres,
+    own.litresPer100Km ?? "",
+    ...[...own.byKind, own.tolls, own.total].map(amount),
+    own.fenPerKm === null ? "" : amount(own.fenPerKm),
+  ])
+  const names = new Map(vehicles.map(({ id, name }) => [id, name]))
+  const lines = expenses
+    .toReversed()
+    .map(({ day, vehicleId, kind, fen, millilitres, note }) => [
+      day,
+      names.get(vehicleId) ?? "",
+      t(`expenseKinds.${kind}`),
+      amount(fen),
+      millilitres / 1000 || "",
+      note,
+    ])
+  const blocks = [
+    reportTable(t("statement.summary"), heads, sums),
+    reportTable(
+      t("statement.lines"),
+      columnsOf(wording, { day: 5, vehicle: 5, expenseKind: 5, amount: 5, litres: 4, note: 16 }),
+      lines,
+    ),
+  ]
+  return { title: `${t("costs.title")} ${year}`, subtitle: officeName, landscape: true, blocks }
+}
+
+export function pricesPaper(prices: readonly Price[], wording: TableWording): ReportPaper {
+  const { t, officeName } = wording
+  const rows = prices.map((price) => [
+    price.validFrom,
+    pricedVehicles(t, price),
+    ...[price.kmFen, price.tripFen, price.waitFen].map(amountOf(wording)),
+  ])
+  const widths = { validFrom: 5, vehicles: 8, perKm: 5, perTrip: 5, perHour: 5 }
+  return { title: t("prices.title"), subtitle: officeName, blocks: [reportTable("", columnsOf(wording, widths), rows)] }
+}

@@ -1,0 +1,100 @@
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { yuanText } from "@/lib/kernel/money"
+import { dayOf, fullDayLabel, spanLabel, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { driverTripOf } from "../rules/driver"
+import { metresDriven, purposeOf } from "../rules/sheet"
+import type { TripSheet } from "../schema/register"
+import { payerName, type Words } from "./words"
+
+export type Wording = { readonly t: Words; readonly zone: Zone; readonly locale: Locale; readonly officeName: string }
+
+function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
+  const { vehicle, driver, rides } = trip
+  const distinct = (texts: readonly string[]): string => listed([...new Set(texts)].filter(Boolean), locale)
+  const from = fromMinutes(trip.from)
+  const rows: [string, string][] = [
+    [t("columns.time"), `${fullDayLabel(from, zone, locale)} ${spanLabel(from, fromMinutes(trip.to), zone, locale)}`],
+    [t("columns.vehicle"), `${vehicle.name} ${vehicle.plate}`],
+    [t("columns.driver"), driver ? `${driver.name} ${driver.phone}` : ""],
+    [
+      t("columns.riders"),
+      rides.length > 0
+        ? t("slip.riders", {
+            who: distinct(rides.map(({ who }) => who)),
+            count: rides.reduce((sum, { heads }) => sum + heads, 0),
+          })
+        : "",
+    ],
+    [
+      t("slip.call"),
+      distinct(driverTripOf(trip).calls.map(({ name, phone }) => (name.includes(phone) ? name : `${name} ${phone}`))),
+    ],
+    [t("columns.purpose"), purposeOf(trip)],
+    [t("columns.payer"), distinct(rides.map(({ payer }) => payerName(t, payer)))],
+    [t("slip.holidayReason"), distinct(rides.map(({ holidayReason }) => holidayReason))],
+    [t("slip.approver"), distinct(rides.map(({ approvedByName }) => approvedByName))],
+  ]
+  return { kind: "facts", rows: rows.filter(([, value]) => value !== "") }
+}
+
+function slipOf(trip: TripSheet, wording: Wording): ReportBlock[] {
+  const { t, zone, locale } = wording
+  if (trip.state === "CANCELLED") return [{ kind: "aloud", text: t("slip.cancelled") }, factsOf(trip, wording)]
+  const { record } = trip
+  const metres = metresDriven(trip)
+  const when = (at: Date | null | undefined): string =>
+    at ? (dayOf(at, zone) === trip.day ? timeOf : stampOf)(at, zone) : ""
+  const stops = reportTable(
+    "",
+    [
+      [t("columns.time"), 3],
+      [t("slip.place"), 10],
+      [t("slip.who"), 8],
+    ],
+    trip.stops.map(({ at, place, address, kind, who }) => [
+      when(fromMinutes(at)),
+      `${place} ${address}`,
+      t(`slip.${kind}`, { who }),
+    ]),
+  )
+  const readings = reportTable(
+    "",
+    (["outAt", "outKm", "inAt", "inKm", "km", "extra"] as const).map((column) => [t(`columns.${column}`), 1]),
+    [
+      [
+        when(record?.outAt),
+        record?.outKm ?? "",
+        when(record?.inAt),
+        record?.inKm ?? "",
+        metres === null ? "" : metres / 1000,
+        record?.extraFen ? yuanText(record.extraFen, locale) : "",
+      ],
+    ],
+    { handwritten: true },
+  )
+  const signatures = [t("slip.signDispatcher"), t("slip.signDriver"), t("slip.signRider")]
+  return [factsOf(trip, wording), stops, readings, { kind: "signatures", labels: signatures }]
+}
+
+/** 派车单, each on a page of its own. A cancelled one keeps its number and says that it is void. */
+export function slipsPaper(trips: readonly TripSheet[], wording: Wording): ReportPaper {
+  const { t, officeName } = wording
+  const blocks = trips.flatMap((trip, at): ReportBlock[] => [
+    { kind: at === 0 ? "heading" : "page", text: t("slip.numbered", { ticket: trip.ticket }) },
+    // The paper's own head, with the name of the office, stands on the first page only.
+    ...(at === 0 ? [] : [{ kind: "text", text: officeName } as const]),
+    ...slipOf(trip, wording),
+  ])
+  const isVoid = trips.every(({ state }) => state === "CANCELLED")
+  return {
+    title: t("slip.title"),
+    subtitle: officeName,
+    size: "a5",
+    blocks,
+    ...(isVoid ? { mark: t("states.CANCELLED") } : {}),
+  }
+}

@@ -1,0 +1,71 @@
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Interval } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { isBehind } from "../rules/meeting"
+import { isLive, planSeen } from "../rules/rides"
+import { type CarPlan, CHANGE_KINDS, type ChangeKind } from "../schema/trip"
+import { type RequestChoices, requestChoices } from "./choices"
+import { slotsOf } from "./meetings"
+import { daySpan, planOfDay } from "./plan"
+
+/** One day of the dispatch board, as its reader may see it. */
+export type Board = {
+  readonly day: string
+  readonly today: string
+  readonly span: Interval
+  readonly plan: CarPlan
+  readonly seen: string
+  readonly mayDispatch: boolean
+  readonly mayApprove: boolean
+  /** The ids of the requests that the reader may change, and of those whose meeting has moved. */
+  readonly changeable: readonly string[]
+  readonly behind: readonly string[]
+  /** The latest change of the day that has not been taken back. */
+  readonly lastChange: { readonly id: string; readonly kind: ChangeKind; readonly byName: string } | null
+  readonly choices: RequestChoices
+}
+
+/** The board of an ISO day, or with "" of today. Null for those who see no trips. Homes and phones are for the dispatcher alone. */
+export async function boardFor(actor: Actor, asked: string, now: Date, homeWord: string): Promise<Board | null> {
+  if (!maySeeTrips(actor)) return null
+  const { zone } = await officeSettingsOf()
+  const today = dayOf(now, zone)
+  const day = asked || today
+  const plan = await planOfDay(db(), day, now)
+  const dispatches = mayDispatch(actor, plan.rule)
+  const choices = await requestChoices(actor)
+  const offered = new Set(choices.places.map(({ id }) => id))
+  const slots = await slotsOf(
+    db(),
+    plan.requests.map(({ meetingId }) => meetingId),
+  )
+  const changeable = plan.requests.filter((request) => mayChangeRequest(actor, plan.rule, request))
+  const change = dispatches
+    ? await db().carChange.findFirst({ where: { day, undoneAt: null }, orderBy: { id: "desc" } })
+    : null
+  const kind = CHANGE_KINDS.find((known) => known === change?.kind)
+  return {
+    day,
+    today,
+    span: daySpan(day, zone),
+    plan: {
+      ...plan,
+      places: plan.places.map((place) => (offered.has(place.id) ? place : { ...place, name: homeWord })),
+      requests: plan.requests.map((request) =>
+        dispatches || request.askedById === actorId(actor) ? request : { ...request, contact: "", payerName: "" },
+      ),
+    },
+    seen: planSeen(plan),
+    mayDispatch: dispatches,
+    mayApprove: mayApproveCars(actor, plan.rule),
+    changeable: changeable.map(({ id }) => id),
+    behind: changeable
+      .filter((request) => isLive(request) && isBehind(request, slots.get(request.meetingId) ?? null))
+      .map(({ id }) => id),
+    lastChange: change && kind ? { id: String(change.id), kind, byName: change.byName } : null,
+    choices,
+  }
+}

@@ -1,0 +1,88 @@
+import { findPersons } from "@/lib/core/directory/queries/people"
+import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
+import { maySeeEvent } from "@/lib/core/events/policy"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { workingDay } from "@/lib/core/office/rules/working-day"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { db, type Tx } from "@/lib/platform/db"
+import { mayDispatch, maySeeTrips } from "../policy"
+import { formOfLine, type GivenRequest } from "../rules/form"
+import { type LineDoubt, readLine } from "../rules/line"
+import { carRuleOf } from "./rule"
+
+type Named = { readonly id: string; readonly name: string }
+
+/** The dispatcher may name everybody of the directory. Others name those whom they see there. */
+const asNamer = async (actor: Actor, tx: Tx): Promise<Actor> =>
+  mayDispatch(actor, await carRuleOf(tx)) ? THE_PROGRAM : actor
+
+/** A filter for the persons whom the actor may name as riders. */
+export const nameablePersons = async (tx: Tx, actor: Actor): Promise<Prisma.PersonWhereInput> =>
+  joinablePersons(tx, await asNamer(actor, tx))
+
+/** For the field in which riders and drivers are picked. */
+export const findRiders = async (actor: Actor, query: string, most: number): Promise<DirectoryPerson[]> =>
+  maySeeTrips(actor) ? findPersons(await asNamer(actor, db()), query, most) : []
+
+const byName = new Intl.Collator("zh-CN", { numeric: true })
+
+/** The places that the actor may choose, by name. Homes are for the dispatcher alone. */
+export async function placesFor(tx: Tx, actor: Actor) {
+  const where = mayDispatch(actor, await carRuleOf(tx)) ? {} : { home: false }
+  const places = await tx.place.findMany({ where, select: { id: true, name: true, otherNames: true, home: true } })
+  return places.sort((a, b) => Number(a.home) - Number(b.home) || byName.compare(a.name, b.name))
+}
+
+export type RequestChoices = {
+  readonly baseId: string | null
+  readonly places: readonly Named[]
+  readonly units: readonly Named[]
+  readonly events: readonly Named[]
+}
+
+/** As many events as the form offers as payers. */
+const OFFERED = 40
+
+/** What the form of a request offers. The caller has checked that the actor sees trips. */
+export async function requestChoices(actor: Actor): Promise<RequestChoices> {
+  const own = maySeeEvent(actor, null) ? {} : { members: { some: { userId: actorId(actor) } } }
+  const events = await db().event.findMany({
+    where: { ...own, archivedAt: null, kind: { notIn: ["office", "meeting"] } },
+    orderBy: { startsOn: "desc" },
+    select: { id: true, shortTitle: true },
+    take: OFFERED,
+  })
+  const nameable = await db().person.groupBy({ by: ["unit"], where: await nameablePersons(db(), actor) })
+  const known = mayDispatch(actor, await carRuleOf()) ? {} : { name: { in: nameable.map(({ unit }) => unit) } }
+  const units = await db().unit.findMany({ where: known, select: { id: true, name: true } })
+  return {
+    baseId: (await carRuleOf()).baseId,
+    places: (await placesFor(db(), actor)).map(({ id, name }) => ({ id, name })),
+    units: units.sort((a, b) => byName.compare(a.name, b.name)),
+    events: events.map(({ id, shortTitle }) => ({ id, name: shortTitle })),
+  }
+}
+
+export type LinePreview = { readonly form: GivenRequest; readonly doubts: readonly LineDoubt[] }
+
+/** What a typed line asks for. Saves nothing. */
+export async function previewLine(actor: Actor, { line }: { line: string }, now: Date): Promise<Outcome<LinePreview>> {
+  if (!maySeeTrips(actor)) return refuse({ code: "not_allowed" })
+  const { zone, ownDays } = await officeSettingsOf()
+  const named = await db().$queryRaw<{ id: string }[]>`
+    SELECT id FROM "Person" WHERE length(name) > 1 AND strpos(${line}, name) > 0`
+  const persons = await db().person.findMany({
+    where: { id: { in: named.map(({ id }) => id) }, AND: await nameablePersons(db(), actor) },
+    select: { id: true, name: true },
+  })
+  const people = persons.map(({ id, name }) => ({ personId: id, name }))
+  const works = (day: string): boolean => workingDay(day, ownDays).works
+  const { baseId } = await carRuleOf()
+  const read = readLine(line, { now, zone, works, people, places: await placesFor(db(), actor), baseId })
+  const form = formOfLine(read, people)
+  return accept({ form: { ...form, day: form.day || dayOf(now, zone) }, doubts: read.doubts })
+}

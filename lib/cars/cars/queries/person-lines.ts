@@ -1,0 +1,49 @@
+import { z } from "zod"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { inMinutes } from "@/lib/platform/sql-minutes"
+
+const found = z.array(
+  z.object({
+    key: z.enum(["ride", "drive", "waiting", "unserved", "returned"]),
+    at: z.number(),
+    from: z.string(),
+    to: z.string(),
+    vehicle: z.string(),
+    note: z.string(),
+  }),
+)
+
+/** A ride stands above all else from so many minutes before it. */
+const SOON = 30
+
+/** The person's next rides, their requests without a car, and the trips that they drive. */
+export const rows: PersonLines["rows"] = (now) => Prisma.sql`
+  SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at, start.name AS "from", goal.name AS "to",
+      trim(vehicle.name || ' ' || vehicle.plate) AS vehicle, coalesce(trim(driving.name || ' ' || driving.phone), '') AS note
+    FROM "CarRider" rider JOIN "TripStop" pick ON pick."requestId" = rider."requestId" AND pick.kind = 'PICK_UP'
+      JOIN "TripStop" arrival ON (arrival."tripId", arrival."requestId", arrival.leg, arrival.kind) = (pick."tripId", pick."requestId", pick.leg, 'DROP_OFF')
+      JOIN "Trip" trip ON trip.id = pick."tripId" JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"
+      JOIN "Place" start ON start.id = pick."placeId" JOIN "Place" goal ON goal.id = arrival."placeId"
+      LEFT JOIN "Driver" driver ON driver.id = trip."driverId" LEFT JOIN "Person" driving ON driving.id = driver."personId"
+    WHERE rider."personId" = place."personId" AND trip.state IN ('PLANNED', 'UNDER_WAY') AND arrival.at > ${now}
+  UNION ALL SELECT CASE request.state WHEN 'WAITING' THEN 'waiting' WHEN 'RETURNED' THEN 'returned' ELSE 'unserved' END,
+      ${inMinutes(Prisma.sql`request.at`)}, '', goal.name, '', request."returnReason"
+    FROM "CarRider" rider JOIN "CarRequest" request ON request.id = rider."requestId" JOIN "Place" goal ON goal.id = request."toId"
+    WHERE rider."personId" = place."personId" AND request.state <> 'CANCELLED' AND request.at > ${now} AND NOT EXISTS (
+      SELECT FROM "TripStop" pick JOIN "Trip" trip ON trip.id = pick."tripId"
+      WHERE pick."requestId" = request.id AND pick.leg = 'OUT' AND trip.state <> 'CANCELLED')
+  UNION ALL SELECT 'drive', ${inMinutes(Prisma.sql`trip."startsAt"`)}, '', '', vehicle.name, ''
+    FROM "Driver" driver JOIN "Trip" trip ON trip."driverId" = driver.id JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"
+    WHERE driver."personId" = place."personId" AND trip.state = 'PLANNED' AND trip."endsAt" > ${now}
+  ORDER BY 2, 1, 4, 5 LIMIT 4`
+
+export const lines: PersonLines["lines"] = (stored, { now }) =>
+  found.parse(stored).map(
+    ({ key, at, ...values }): PersonLine => ({
+      at,
+      urgency: at - SOON <= now ? "now" : "planned",
+      sentence: { key: `personLines.${key}`, values: { ...values, when: { dayAndTime: at } } },
+      path: key === "drive" ? undefined : "/cars",
+    }),
+  )

@@ -1,0 +1,165 @@
+import { DAY } from "@/lib/kernel/day-minutes"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAndTime, dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
+import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { driverUnfit, vehicleUnfit } from "../rules/fitness"
+import { isBehind } from "../rules/meeting"
+import { isLive, legsOf, whoOf } from "../rules/rides"
+import { DAYS_OF_WARNING, type Fleet } from "../schema/fleet"
+import { approveRequest, followMeeting } from "../store/ask"
+import { fleetOf } from "./fleet"
+import { slotsOf } from "./meetings"
+import { type ServedRequest, servedRequests } from "./requests"
+import { carRuleOf } from "./rule"
+import { tripsOf } from "./trips"
+
+/** The dispatcher hears of requests without a car so many days ahead. */
+const DAYS_TO_DISPATCH = 7
+
+/** The times of the ways to come that have no car. */
+const unservedTimes = (request: ServedRequest, now: number): number[] =>
+  legsOf(request)
+    .filter((leg) => !request.rides.some((ride) => ride.leg === leg))
+    .map((leg) => (leg === "OUT" ? request.at : (request.backAt ?? request.at)))
+    .filter((at) => at > now - 60 && at < now + DAYS_TO_DISPATCH * DAY)
+
+function toDispatch(requests: readonly ServedRequest[], { now, zone, locale }: WaitingAsk): WaitingItem[] {
+  const t = wordsFor(locale, "cars")
+  const ways = requests
+    .filter(({ state }) => state === "APPROVED")
+    .flatMap((request) => unservedTimes(request, toMinutes(now)).map((at) => ({ request, at: fromMinutes(at) })))
+  return [...groupedBy(ways, ({ at }) => dayOf(at, zone))].map(([day, own]) => {
+    const due = new Date(Math.min(...own.map(({ at }) => +at)))
+    const asked = [...new Set(own.map(({ request }) => request))]
+    return {
+      code: "cars_to_dispatch",
+      id: day,
+      due,
+      kind: t("title"),
+      sentence: t("toDo.dispatch", { day: dayLabel(due, zone, locale), count: asked.length }),
+      detail: listed(asked.slice(0, 5).map(whoOf), locale),
+      href: `/cars?day=${day}`,
+      button: t("tabs.board"),
+      marks: "cars",
+    }
+  })
+}
+
+/** Papers that end within a month, and trips to come whose vehicle or driver may no longer go. */
+async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: WaitingAsk): Promise<WaitingItem[]> {
+  const t = wordsFor(locale, "cars")
+  const soon = dayAfter(dayOf(now, zone), DAYS_OF_WARNING)
+  const papers = [
+    ...vehicles.flatMap((vehicle) => [
+      { ...vehicle, paper: "inspection" as const, until: vehicle.inspectionUntil },
+      { ...vehicle, paper: "insurance" as const, until: vehicle.insuranceUntil },
+    ]),
+    ...drivers.map((driver) => ({ ...driver, paper: "licence" as const, until: driver.licenceUntil })),
+  ].filter(({ retired, hired, until }) => !retired && !hired && until !== "" && until <= soon)
+  const unfit = (await tripsOf(db(), { state: "PLANNED", startsAt: { gt: now } })).filter((trip) => {
+    const vehicle = vehicles.find(({ id }) => id === trip.vehicleId)
+    const driver = drivers.find(({ id }) => id === trip.driverId)
+    const day = dayOf(fromMinutes(trip.to), zone)
+    return !vehicle || !driver || vehicleUnfit(vehicle, day) || driverUnfit(driver, vehicle, day)
+  })
+  const item = { kind: t("title"), button: t("toDo.open"), marks: "cars" }
+  return [
+    ...papers.map(({ id, name, paper, until }) => ({
+      ...item,
+      code: "car_paper_ends",
+      id: `${id} ${paper}`,
+      due: instantOf(until, "23:59", zone),
+      sentence: t(`toDo.${paper}`, { name, until }),
+      detail: t("toDo.paperDetail"),
+      href: "/cars/fleet",
+    })),
+    ...unfit.map(({ id, ticket, from }) => ({
+      ...item,
+      code: "trip_unfit",
+      id,
+      due: fromMinutes(from),
+      sentence: t("toDo.unfit", { ticket }),
+      detail: dayAndTime(fromMinutes(from), zone, locale),
+      href: `/cars?day=${dayOf(fromMinutes(from), zone)}`,
+    })),
+  ]
+}
+
+/**
+ * For the approver, requests to approve; for the dispatcher, those without a car and the fleet's papers; for whoever asked, what was
+ * sent back. Administrators get what nobody is named for.
+ */
+export const waiting: Waiting = async (ask) => {
+  const { actor, now, zone, locale } = ask
+  if (!maySeeTrips(actor)) return []
+  const rule = await carRuleOf()
+  if (!rule.baseId) return []
+  const t = wordsFor(locale, "cars")
+  const dispatches = mayDispatch(actor, rule) && (rule.dispatcherId ?? actor.id) === actor.id
+  const approves = mayApproveCars(actor, rule) && (rule.approverId ?? actor.id) === actor.id
+  const since = { gt: new Date(+now - 3_600_000) }
+  const concern = [{ askedById: actor.id }, ...(approves ? [{ state: "WAITING" }] : [])]
+  const requests = await servedRequests(db(), {
+    state: { not: "CANCELLED" },
+    AND: [{ OR: [{ at: since }, { backAt: since }] }, dispatches ? {} : { OR: concern }],
+  })
+  const slots = await slotsOf(
+    db(),
+    requests.map(({ meetingId }) => meetingId),
+  )
+  const about = (request: ServedRequest) => ({
+    id: `${request.id} ${request.revision}`,
+    due: fromMinutes(request.at),
+    kind: t("title"),
+    detail: [
+      dayAndTime(fromMinutes(request.at), zone, locale),
+      request.purpose,
+      request.holidayReason,
+      request.returnReason,
+    ]
+      .filter((part, at, all) => part !== "" && all.indexOf(part) === at)
+      .join(" · "),
+    href: `/cars?day=${dayOf(fromMinutes(request.at), zone)}`,
+    marks: "cars",
+  })
+  const seen = ({ id, revision }: ServedRequest) => ({ requestId: id, revision })
+  const homes = await db().place.findMany({ where: { home: true, id: { in: requests.map(({ toId }) => toId) } } })
+  const goalOf = ({ toId, toName }: ServedRequest): string =>
+    homes.some(({ id }) => id === toId) ? t("places.home") : toName
+  return [
+    ...requests
+      .filter(({ state }) => approves && state === "WAITING")
+      .map((request) => ({
+        ...about(request),
+        code: "car_to_approve",
+        sentence: t("toDo.approve", { who: whoOf(request), to: goalOf(request) }),
+        button: t("request.approve"),
+        press: { done: t("request.approved"), settle: () => approveRequest(actor, seen(request)) },
+      })),
+    ...requests
+      .filter(({ state, askedById }) => state === "RETURNED" && askedById === actor.id && !dispatches)
+      .map((request) => ({
+        ...about(request),
+        code: "car_returned",
+        sentence: t("toDo.returned", { who: whoOf(request) }),
+        button: t("toDo.open"),
+      })),
+    ...requests
+      .filter((request) => isLive(request) && mayChangeRequest(actor, rule, request))
+      .filter((request) => isBehind(request, slots.get(request.meetingId) ?? null))
+      .map((request) => ({
+        ...about(request),
+        code: "car_behind_meeting",
+        sentence: t("toDo.behind", { who: whoOf(request) }),
+        button: t("request.follow"),
+        press: { done: t("request.followed"), settle: () => followMeeting(actor, seen(request), now) },
+      })),
+    ...(dispatches ? [...toDispatch(requests, ask), ...(await fleetItems(await fleetOf(), ask))] : []),
+  ]
+}

@@ -1,0 +1,144 @@
+import { LEGAL_REST } from "@/lib/cars/dispatch/schema"
+import { isSame } from "@/lib/kernel/same"
+import type { Sentence } from "@/lib/kernel/sentence"
+import type { CarPlan, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
+import { isRide, keyOf, pickUpsOf, requestIn, rideOf, stopsOf, tripOf, tripsAfter, whoOf } from "./rides"
+import { drivesOf } from "./roads"
+import { strainOf } from "./timing"
+
+/** What the riders of a ride have been promised. */
+export type Seat = {
+  readonly vehicleId: string
+  readonly driverId: string | null
+  readonly pickUp: Stop
+  readonly dropOff: Stop
+}
+export type RideChange = RideKey & { readonly before: Seat | null; readonly after: Seat | null }
+export type TripChange = { readonly before: PlannedTrip | null; readonly after: PlannedTrip | null }
+
+function seatOf(trips: readonly PlannedTrip[], key: RideKey): Seat | null {
+  const trip = tripOf(trips, key)
+  const stops = trip && stopsOf(trip, key)
+  return trip && stops ? { vehicleId: trip.vehicleId, driverId: trip.driverId, ...stops } : null
+}
+
+/** A trip without what only a stored one has. */
+export const plainTrip = ({ id, vehicleId, driverId, from, to, stops }: PlannedTrip): PlannedTrip => ({
+  id,
+  vehicleId,
+  driverId,
+  from,
+  to,
+  stops,
+})
+
+/** The trips that a draft really changes. */
+export function tripChanges(plan: CarPlan, { put, cancel }: Draft): TripChange[] {
+  const stored = (tripId: string): PlannedTrip | null => {
+    const trip = plan.trips.find(({ id }) => id === tripId)
+    return trip ? plainTrip(trip) : null
+  }
+  return [
+    ...cancel.map((id) => ({ before: stored(id), after: null })),
+    ...put.map((trip) => ({ before: stored(trip.id), after: plainTrip(trip) })),
+  ].filter(({ before, after }) => !isSame(before, after))
+}
+
+/** The rides whose car, driver, places or times a draft changes, earliest first. */
+export function rideChanges(plan: CarPlan, draft: Draft): RideChange[] {
+  const stops = tripChanges(plan, draft).flatMap(({ before, after }) => [
+    ...(before?.stops ?? []),
+    ...(after?.stops ?? []),
+  ])
+  const trips = tripsAfter(plan, draft)
+  const timeOf = ({ before, after }: RideChange): number => (after ?? before)?.pickUp.at ?? 0
+  return [...new Map(stops.map((stop) => [keyOf(stop), stop])).values()]
+    .map(({ requestId, leg }) => {
+      const key = { requestId, leg }
+      return { ...key, before: seatOf(plan.trips, key), after: seatOf(trips, key) }
+    })
+    .filter(({ before, after }) => !isSame(before, after))
+    .sort((a, b) => timeOf(a) - timeOf(b))
+}
+
+/** The changes that somebody has to hear of: those of what is not yet over. */
+export function newsOf(plan: CarPlan, draft: Draft): { rides: RideChange[]; trips: TripChange[] } {
+  return {
+    rides: rideChanges(plan, draft).filter(({ before, after }) =>
+      [before, after].some((seat) => seat && seat.dropOff.at > plan.now),
+    ),
+    trips: tripChanges(plan, draft).filter(({ before, after }) =>
+      [before, after].some((trip) => trip && trip.to > plan.now),
+    ),
+  }
+}
+
+/** The riders and drivers who are told of a draft. */
+export function peopleTold(plan: CarPlan, draft: Draft): { personId: string; name: string }[] {
+  const { rides, trips } = newsOf(plan, draft)
+  const driverIds = trips.flatMap(({ before, after }) => [before?.driverId, after?.driverId])
+  const people = [
+    ...rides.flatMap(({ requestId }) => requestIn(plan, requestId).riders),
+    ...plan.drivers.filter(({ id }) => driverIds.includes(id)),
+  ]
+  return [...new Map(people.map(({ personId, name }) => [personId, { personId, name }])).values()]
+}
+
+/** The most minutes that are driven on these trips without a rest. A drive that has time to spare for a rest has one. */
+function longestStint(plan: CarPlan, trips: readonly PlannedTrip[]): number {
+  let longest = 0
+  let stint = 0
+  let arrived = 0
+  for (const trip of [...trips].sort((a, b) => a.from - b.from)) {
+    const ends = [...trip.stops.map(({ at }) => at), trip.to]
+    for (const [index, drive] of drivesOf(plan, trip.stops).entries()) {
+      const end = ends[index] ?? trip.to
+      const minutes = drive?.minutes ?? 0
+      const hasRest = end - minutes - arrived >= LEGAL_REST.minutes
+      const restsOnWay = end - minutes - Math.max(arrived, trip.from) >= LEGAL_REST.minutes
+      stint = restsOnWay ? Math.min(minutes, LEGAL_REST.after) : (hasRest ? 0 : stint) + minutes
+      longest = Math.max(longest, stint)
+      arrived = end
+    }
+  }
+  return longest
+}
+
+/** Somebody who would sit in two cars at once. */
+function ridesTwice(plan: CarPlan, trips: readonly PlannedTrip[], key: RideKey, seat: Seat): string[] {
+  const others = trips
+    .flatMap(pickUpsOf)
+    .filter((stop) => !isRide(key)(stop) && stop.at < seat.dropOff.at)
+    .filter((stop) => (seatOf(trips, stop)?.dropOff.at ?? 0) > seat.pickUp.at)
+    .flatMap(({ requestId }) => requestIn(plan, requestId).riderIds)
+  return requestIn(plan, key.requestId)
+    .riders.filter(({ personId }) => others.includes(personId))
+    .map(({ name }) => name)
+}
+
+/** What a draft does against the office's rule or the law. The dispatcher may do it all the same. */
+export function warningsOf(plan: CarPlan, draft: Draft): Sentence[] {
+  const trips = tripsAfter(plan, draft)
+  const warnings: Sentence[] = []
+  const warn = (key: string, values: Sentence["values"]): number => warnings.push({ key: `warnings.${key}`, values })
+  for (const { after, before, ...key } of rideChanges(plan, draft)) {
+    if (!after) continue
+    const ride = rideOf(plan, key)
+    const who = whoOf(ride.request)
+    const { early, late, long } = strainOf(ride, [after.pickUp, after.dropOff])
+    if (early > 0) warn("early", { who, minutes: ride.wanted - after.pickUp.at })
+    if (late > 0 && ride.due !== null) warn("overdue", { who, minutes: late })
+    if (late > 0 && ride.due === null) warn("late", { who, minutes: after.pickUp.at - ride.wanted })
+    if (long > 0) warn("long", { who, minutes: after.dropOff.at - after.pickUp.at })
+    if (after.pickUp.at < plan.now && after.pickUp.at !== before?.pickUp.at) warn("past", { who })
+    for (const name of ridesTwice(plan, trips, key, after)) warn("twice", { who: name })
+  }
+  for (const { id, name } of plan.drivers.filter(({ id }) => draft.put.some(({ driverId }) => driverId === id))) {
+    const minutes = longestStint(
+      plan,
+      trips.filter(({ driverId }) => driverId === id),
+    )
+    if (minutes > LEGAL_REST.after) warn("rest", { who: name, minutes })
+  }
+  return warnings
+}

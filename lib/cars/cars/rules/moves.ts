@@ -1,0 +1,198 @@
+import { type Interval, overlaps } from "@/lib/kernel/interval"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { TRIP } from "@/lib/core/holds/schema"
+import { type CarPlan, type Draft, NO_CHANGE, type Outage, type PlannedTrip, type RideKey } from "../schema/trip"
+import { driverUnfit } from "./fitness"
+import { holdsBeside, judgeDraft, placeWithoutDrive } from "./judge"
+import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, ridesWith, stopsOf, tripOf } from "./rides"
+import { driven, insertions, stopsFor, tripThrough } from "./timing"
+
+const judged = (plan: CarPlan, draft: Draft): Outcome<Draft> => {
+  const refusal = judgeDraft(plan, draft)
+  return refusal ? refuse(refusal) : accept(draft)
+}
+
+/** Two drafts as one. Where both speak of a trip, the second holds. */
+export function joined(first: Draft, second: Draft): Draft {
+  const named = new Set([...second.cancel, ...second.put.map(({ id }) => id).filter(Boolean)])
+  return {
+    put: [...first.put.filter(({ id }) => !named.has(id)), ...second.put],
+    cancel: [...first.cancel.filter((id) => !named.has(id)), ...second.cancel],
+    outage: second.outage ?? first.outage,
+    sharingAgreed: second.sharingAgreed ?? first.sharingAgreed,
+  }
+}
+
+/** The plan once a draft is written. Its new trips only hold their vehicles and drivers: no ride can join them. */
+export function planAfter(plan: CarPlan, draft: Draft): CarPlan {
+  const trips = plan.trips
+    .filter(({ id }) => !draft.cancel.includes(id))
+    .map((trip) => ({ ...trip, ...draft.put.find(({ id }) => id === trip.id) }))
+  const own = draft.put.flatMap(({ id, vehicleId, driverId, from, to }) =>
+    [vehicleId, driverId ?? ""].map((subjectId) => ({
+      subjectId,
+      from,
+      to,
+      cause: TRIP,
+      causeId: id || "new",
+      title: "",
+    })),
+  )
+  return { ...plan, trips, holds: [...holdsBeside(plan, draft), ...own] }
+}
+
+/**
+ * Who drives a vehicle then: its usual driver, or else a free driver of the office, first one who has no vehicle of their own. If
+ * nobody can, it is the usual driver, so that the refusal says what keeps them.
+ */
+function driverFor(plan: CarPlan, vehicleId: string, span: Interval, draft: Draft = NO_CHANGE): string | null {
+  const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
+  if (!vehicle) return null
+  const holds = holdsBeside(plan, draft)
+  const rankOf = (driverId: string): number =>
+    driverId === vehicle.driverId ? 0 : plan.vehicles.some((other) => other.driverId === driverId) ? 2 : 1
+  const [free] = plan.drivers
+    .filter((driver) => driver.id === vehicle.driverId || !driver.hired)
+    .filter((driver) => !driverUnfit(driver, vehicle, dayIn(plan, span.to - 1)))
+    .filter(({ id }) => !holds.some((hold) => hold.subjectId === id && overlaps(hold, span)))
+    .sort((a, b) => rankOf(a.id) - rankOf(b.id))
+  return free?.id ?? vehicle.driverId
+}
+
+/** Takes rides off their trips, unless they are over. The others keep their times. A trip that is left empty is cancelled. */
+export function takeOff(plan: CarPlan, rides: readonly RideKey[]): Draft {
+  const put: PlannedTrip[] = []
+  const cancel: string[] = []
+  for (const trip of plan.trips.filter(({ state }) => state !== "DONE")) {
+    const isOnRoad = trip.state === "UNDER_WAY"
+    const leaving = rides.filter((ride) => !isOnRoad || (stopsOf(trip, ride)?.dropOff.at ?? 0) > plan.now)
+    const stops = trip.stops.filter((stop) => !leaving.some(isRide(stop)))
+    if (stops.length === trip.stops.length) continue
+    if (isOnRoad) put.push({ ...trip, stops })
+    else if (stops.length === 0) cancel.push(trip.id)
+    else {
+      const shorter = tripThrough(plan, trip, driven(plan, stops))
+      // Typed drives need not be the quickest, so the trip is never made longer than it was.
+      put.push(shorter.from >= trip.from && shorter.to <= trip.to ? shorter : { ...trip, stops })
+    }
+  }
+  return { put, cancel }
+}
+
+/** So many of the best ways to join a trip are judged. */
+const TRIED = 40
+
+/** Takes rides into a trip, in the best way that breaks no rule. */
+function joinTrip(plan: CarPlan, before: Draft, trip: PlannedTrip, [ride, back]: readonly Ride[]): Outcome<Draft> {
+  const isOnRoad = plan.trips.some(({ id, state }) => id === trip.id && state === "UNDER_WAY")
+  const passed = isOnRoad ? Math.max(1, trip.stops.filter(({ at }) => at <= plan.now).length) : 0
+  const there = ride ? insertions(plan, trip.stops, ride, Math.min(passed, trip.stops.length)).slice(0, TRIED) : []
+  const ways =
+    ride && back
+      ? there.slice(0, 5).flatMap((way) => insertions(plan, way, back, way.findLastIndex(isRide(ride)) + 1).slice(0, 8))
+      : there
+  let first: Outcome<Draft> | undefined
+  for (const stops of ways) {
+    const longer = tripThrough(plan, trip, stops)
+    const outcome = judged(
+      plan,
+      joined(before, { put: [isOnRoad ? { ...longer, from: trip.from } : longer], cancel: [] }),
+    )
+    if (outcome.ok) return outcome
+    first ??= outcome
+  }
+  return first ?? refuse({ code: "car_plan_changed" })
+}
+
+/** Where a ride is put by hand. Without `at` it leaves when its riders want to; without `driverId`, see `driverFor`. */
+type Placing = { readonly vehicleId: string; readonly at?: number; readonly driverId?: string }
+
+/**
+ * Gives a ride a vehicle, and takes it off the trip that it has. Where the vehicle has a trip at that time, the ride joins it. A
+ * trip that had no other riders keeps its number.
+ */
+export function placeRide(plan: CarPlan, key: RideKey, { vehicleId, at, driverId }: Placing): Outcome<Draft> {
+  const lost = placeWithoutDrive(plan, key.requestId)
+  if (lost) return refuse(lost)
+  const isOver = (ride: RideKey): boolean => {
+    const trip = tripOf(plan.trips, ride)
+    return trip?.state === "DONE" || (trip?.state === "UNDER_WAY" && (stopsOf(trip, ride)?.dropOff.at ?? 0) <= plan.now)
+  }
+  const rides = ridesWith(plan, key)
+    .filter((ride) => !isOver(ride))
+    .map((ride, index) => (index === 0 && at !== undefined ? { ...ride, wanted: at } : ride))
+  if (rides.length === 0) return refuse({ code: "trip_finished" })
+  const off = takeOff(plan, rides)
+  const stops = driven(
+    plan,
+    rides.flatMap((ride) => stopsFor(ride, ride.wanted)),
+  )
+  const own = tripThrough(plan, { id: off.cancel[0] ?? "", vehicleId, driverId: null }, stops)
+  const shared = planAfter(plan, off).trips.find(
+    (trip) => trip.vehicleId === vehicleId && trip.state !== "DONE" && overlaps(trip, own),
+  )
+  if (shared) return joinTrip(plan, off, shared, rides)
+  const put = [{ ...own, driverId: driverId || driverFor(plan, vehicleId, own, off) }]
+  return judged(plan, joined(off, { put, cancel: [] }))
+}
+
+/** Gives a whole trip another vehicle or driver, or moves it by some minutes. */
+export function moveTrip(
+  plan: CarPlan,
+  tripId: string,
+  { vehicleId, minutes, driverId }: { vehicleId: string; minutes: number; driverId?: string },
+): Outcome<Draft> {
+  const trip = plan.trips.find(({ id }) => id === tripId)
+  if (!trip) return refuse({ code: "car_plan_changed" })
+  if (trip.state !== "PLANNED") return refuse({ code: trip.state === "DONE" ? "trip_finished" : "trip_under_way" })
+  const stops = trip.stops.map((stop) => ({ ...stop, at: stop.at + minutes }))
+  const span = { from: trip.from + minutes, to: trip.to + minutes }
+  const kept = vehicleId === trip.vehicleId ? trip.driverId : null
+  const driver = driverId || (kept ?? driverFor(plan, vehicleId, span, { put: [], cancel: [tripId] }))
+  const moved = judged(plan, { put: [{ id: tripId, vehicleId, driverId: driver, ...span, stops }], cancel: [] })
+  const [first, ...others] = pickUpsOf(trip)
+  if (moved.ok || !first || moved.refusal.code !== "car_taken") return moved
+  // The riders of one request who are dropped on another trip ride along.
+  const isOneRide = others.every((other) => ridesWith(plan, first).some(isRide(other)))
+  return isOneRide && !driverId ? placeRide(plan, first, { vehicleId, at: first.at + minutes }) : moved
+}
+
+/**
+ * A vehicle or driver is not available: its trips of that time lose their riders. A trip that is on the road ends then, and keeps
+ * the rides that are over.
+ */
+export function withOutage(plan: CarPlan, outage: Outage): Draft {
+  const hit = plan.trips.filter(
+    (trip) =>
+      trip.state !== "DONE" && [trip.vehicleId, trip.driverId].includes(outage.subjectId) && overlaps(trip, outage),
+  )
+  const onRoad = hit.filter(
+    ({ state, stops }) =>
+      state === "UNDER_WAY" ||
+      stops.some(({ kind, at }) => kind === "DROP_OFF" && at <= Math.min(outage.from, plan.now)),
+  )
+  const from = Math.max(outage.from, ...onRoad.map((trip) => trip.from + 1))
+  const put = onRoad.map((trip) => ({
+    ...trip,
+    to: from,
+    stops: trip.stops.filter((stop) => (stopsOf(trip, stop)?.dropOff.at ?? 0) <= from),
+  }))
+  return { put, cancel: hit.filter((trip) => !onRoad.includes(trip)).map(({ id }) => id), outage: { ...outage, from } }
+}
+
+/** A trip is late: all that it has yet to do is later. Trips to come that it then runs into lose their riders. */
+export function withDelay(plan: CarPlan, tripId: string, minutes: number): Draft {
+  const trip = plan.trips.find(({ id }) => id === tripId)
+  if (!trip) return NO_CHANGE
+  const stops = trip.stops.map((stop) => (stop.at >= plan.now ? { ...stop, at: stop.at + minutes } : stop))
+  const from = hasStarted(trip, plan.now) ? trip.from : trip.from + minutes
+  const late = { ...trip, from, to: trip.to + minutes, stops }
+  const hit = plan.trips.filter(
+    (other) =>
+      other !== trip &&
+      other.state === "PLANNED" &&
+      (other.vehicleId === trip.vehicleId || (other.driverId !== null && other.driverId === trip.driverId)) &&
+      overlaps(other, late),
+  )
+  return { put: [late], cancel: hit.map(({ id }) => id) }
+}

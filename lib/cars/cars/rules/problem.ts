@@ -1,0 +1,247 @@
+import {
+  type DispatchProblem,
+  type Leg as EngineLeg,
+  type Vehicle as EngineVehicle,
+  LEGAL_REST,
+  type PromisedTrip,
+  type RideRequest,
+  type Tariff,
+} from "@/lib/cars/dispatch/schema"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { type Interval, overlaps } from "@/lib/kernel/interval"
+import type { Refusal } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import type { Driver, Vehicle } from "../schema/fleet"
+import type { CarRequest } from "../schema/request"
+import { type CarPlan, type Draft, OUTAGE, type PlannedTrip, type RideKey, type Stop, type Trip } from "../schema/trip"
+import { approvalLacking } from "./approval"
+import { driverUnfit, vehicleUnfit } from "./fitness"
+import { placeWithoutDrive } from "./judge"
+import {
+  dayIn,
+  hasStarted,
+  headsOf,
+  isRide,
+  pickUpsOf,
+  type Ride,
+  rideOf,
+  ridesWith,
+  sharingClass,
+  stopsOf,
+  tripOf,
+  unservedOn,
+} from "./rides"
+import { driveIn } from "./roads"
+
+// Between the plan of the office and the search of lib/cars/dispatch.
+
+/** Stands for a car that could be hired, while the fleet has none that is free. */
+export const CAR_TO_HIRE = "hire"
+/** An empty car that would stand for longer drives back to the base. */
+const LONGEST_IDLE = 60
+/** Riders whose time has just passed still wait, for so many minutes. They are fetched as soon as can be. */
+const STILL_WAITING = 120
+
+/** What trips cost, by the id of the vehicle or for CAR_TO_HIRE. */
+export type Tariffs = Readonly<Record<string, Tariff>>
+
+/** A problem, and what is needed to read its answers. */
+export type Posed = {
+  readonly problem: DispatchProblem
+  readonly driverIds: ReadonlyMap<string, string>
+  /** The rides that the search may place, by request: the first is its "out". */
+  readonly rides: ReadonlyMap<string, readonly Ride[]>
+  readonly movable: readonly Trip[]
+}
+
+/** Why the search is not even asked for a ride: a place without travel times, or approval that no vehicle goes without. */
+export function whyNotPosed(plan: CarPlan, { request, wanted }: Ride): Refusal | null {
+  const lacking = plan.vehicles.map((vehicle) => approvalLacking(plan, request, { ...vehicle, hired: false }, wanted))
+  return placeWithoutDrive(plan, request.id) ?? (lacking.every(Boolean) ? (lacking[0] ?? null) : null)
+}
+
+/** The rides of an ISO day that automatic dispatch tries to serve. */
+export const ridesToDispatch = (plan: CarPlan, day: string): Ride[] =>
+  unservedOn(plan, day).filter((ride) => !whyNotPosed(plan, ride))
+
+/** One driver for each vehicle that may go: its usual one, unless a driver without a vehicle is away for less of the time. */
+function crewsOf(plan: CarPlan, span: Interval): [Vehicle, Driver][] {
+  const day = dayIn(plan, span.to - 1)
+  const minutesOut = (subjectId: string): number =>
+    plan.holds
+      .filter((hold) => hold.subjectId === subjectId && hold.cause === OUTAGE && overlaps(hold, span))
+      .reduce((sum, { from, to }) => sum + Math.min(to, span.to) - Math.max(from, span.from), 0)
+  const fit = plan.vehicles.filter(
+    (vehicle) => !vehicleUnfit(vehicle, day) && minutesOut(vehicle.id) < span.to - span.from,
+  )
+  const crews: [Vehicle, Driver][] = []
+  for (const vehicle of fit) {
+    const isOwn = ({ id }: Driver): number => Number(id === vehicle.driverId)
+    const [driver] = plan.drivers
+      .filter((other) => isOwn(other) || !(other.hired || fit.some(({ driverId }) => driverId === other.id)))
+      .filter((other) => !driverUnfit(other, vehicle, day) && !crews.some(([, taken]) => taken === other))
+      .sort((a, b) => minutesOut(a.id) - minutesOut(b.id) || isOwn(b) - isOwn(a))
+    if (driver) crews.push([vehicle, driver])
+  }
+  return crews
+}
+
+/** The windows of a ride. They hold what was promised, even where the dispatcher went beyond the rule. */
+function legOf(plan: CarPlan, ride: Ride): EngineLeg {
+  const trip = tripOf(plan.trips, ride)
+  const promised = trip && stopsOf(trip, ride)
+  const soonest = plan.now + (driveIn(plan, plan.rule.baseId, ride.fromId)?.minutes ?? 0)
+  const isOverdue = !promised && ride.latest < soonest && ride.wanted > plan.now - STILL_WAITING
+  const wish = promised?.pickUp.at ?? (isOverdue ? soonest : ride.wanted)
+  const from = Math.min(ride.earliest, wish)
+  const to = Math.max(ride.latest, isOverdue ? wish + plan.rule.lateMinutes : wish)
+  const due = ride.due === null || isOverdue ? to + DAY : Math.max(ride.due, promised?.dropOff.at ?? 0)
+  return {
+    pickUp: { place: ride.fromId, from, to, wish },
+    dropOff: { place: ride.toId, from, to: due },
+    maxRide: Math.max(ride.longest, promised ? promised.dropOff.at - promised.pickUp.at : 0),
+  }
+}
+
+/** The requests whose riders get in at the same place a little earlier or later: sharing, one party would sit in a standing car. */
+function outOfStep({ rule }: CarPlan, { id, out, back }: RideRequest, all: readonly RideRequest[]): string[] {
+  const misses = (first?: EngineLeg, second?: EngineLeg): boolean => {
+    if (!first || first.pickUp.place !== second?.pickUp.place) return false
+    const gap = Math.max(first.pickUp.from - second.pickUp.to, second.pickUp.from - first.pickUp.to)
+    return gap > 0 && gap <= rule.detourMinutes
+  }
+  return all
+    .filter((other) => other.id !== id && [out, back].some((leg) => misses(leg, other.out) || misses(leg, other.back)))
+    .map((other) => other.id)
+}
+
+function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: readonly Ride[]): RideRequest[] {
+  if (!first) return []
+  const trips = plan.trips.filter(({ stops }) => stops.some(({ requestId }) => requestId === request.id))
+  // A hired vehicle that lacks only the approval of hiring is still a way out.
+  const allowed = plan.vehicles.filter(
+    (vehicle) => !approvalLacking(plan, request, { ...vehicle, hired: false }, first.wanted),
+  )
+  return [
+    {
+      id: request.id,
+      load: headsOf(request),
+      out: legOf(plan, first),
+      back: second && legOf(plan, second),
+      carWaits: request.shape === "WAIT" && second !== undefined && trips.length < 2,
+      alone: request.alone,
+      group: sharingClass({ ...request, alone: false }),
+      alsoWith: trips.flatMap(pickUpsOf).map(({ requestId }) => requestId),
+      vehicles: [...allowed.map(({ id }) => id), ...trips.map(({ vehicleId }) => vehicleId), CAR_TO_HIRE],
+    },
+  ]
+}
+
+/** The problem of giving these rides a car within a span of time. Trips that have not begun and are not `pinned` may give way, as little as possible. */
+export function poseProblem(
+  plan: CarPlan,
+  span: Interval,
+  wanted: readonly RideKey[],
+  { tariffs = {}, pinned = [] }: { tariffs?: Tariffs; pinned?: readonly string[] } = {},
+): Posed {
+  const crews = crewsOf(plan, { from: Math.min(Math.max(span.from, plan.now), span.to - 1), to: span.to })
+  const driverIds = new Map(crews.map(([vehicle, driver]) => [vehicle.id, driver.id]))
+  const owned = crews.map(([vehicle]) => vehicle).filter(({ hired }) => !hired)
+  const movable = plan.trips.filter(
+    (trip) =>
+      !hasStarted(trip, plan.now) &&
+      !pinned.includes(trip.id) &&
+      overlaps(trip, span) &&
+      owned.some(({ id }) => id === trip.vehicleId && driverIds.get(id) === trip.driverId),
+  )
+  const unserved = wanted.flatMap((key) => ridesWith(plan, key)).filter((ride) => !tripOf(plan.trips, ride))
+  const open: RideKey[] = [...unserved, ...movable.flatMap(pickUpsOf)]
+  const rides = new Map(
+    plan.requests.map(({ id: requestId }) => [
+      requestId,
+      (["OUT", "BACK"] as const)
+        .filter((leg) => open.some(isRide({ requestId, leg })))
+        .map((leg) => rideOf(plan, { requestId, leg })),
+    ]),
+  )
+  const times = [
+    ...[...rides.values()].flat().map((ride) => ride.wanted),
+    ...movable.flatMap(({ from, to }) => [from, to]),
+  ]
+  const duty = {
+    base: plan.rule.baseId ?? "",
+    from: Math.min(span.from, ...times) - DAY / 4,
+    to: Math.max(span.to, ...times) + DAY / 4,
+  }
+  const carOf = ({ id, seats }: Vehicle): EngineVehicle => ({
+    ...duty,
+    id,
+    seats,
+    tariff: tariffs[id],
+    away: plan.holds
+      .filter(({ subjectId }) => subjectId === id || subjectId === driverIds.get(id))
+      .filter(({ causeId }) => !movable.some((trip) => trip.id === causeId))
+      .map(({ from, to }) => ({ from, to })),
+  })
+  const requests = plan.requests.flatMap((request) => rideRequestOf(plan, request, rides.get(request.id) ?? []))
+  const hired = crews.filter(([vehicle]) => vehicle.hired).map(([vehicle]) => carOf(vehicle))
+  const seats = Math.max(1, ...requests.map(({ load }) => load))
+  const previous = movable.map(
+    ({ vehicleId, from, to, stops }): PromisedTrip => ({
+      vehicle: vehicleId,
+      leaves: from,
+      returns: to,
+      stops: stops.map(({ requestId, leg, kind, placeId, at }) => ({
+        request: requestId,
+        leg: rides.get(requestId)?.[0]?.leg === leg ? "out" : "back",
+        kind: kind === "PICK_UP" ? "pickUp" : "dropOff",
+        place: placeId,
+        begin: at,
+      })),
+    }),
+  )
+  const problem: DispatchProblem = {
+    travel: plan.travel,
+    vehicles: owned.map(carOf),
+    requests: requests.map((request) => ({ ...request, notWith: outOfStep(plan, request, requests) })),
+    rules: { rest: LEGAL_REST, longestIdle: LONGEST_IDLE },
+    previous,
+    now: plan.now,
+    forHire: hired.length > 0 ? hired : [{ ...duty, id: CAR_TO_HIRE, seats, tariff: tariffs[CAR_TO_HIRE] }],
+  }
+  return { problem, driverIds, rides, movable }
+}
+
+/** The trips that the search has found, as a draft. A trip that keeps some of its riders keeps its number. */
+export function draftOf({ driverIds, rides, movable }: Posed, found: readonly PromisedTrip[]): Draft {
+  const trips = found.map(
+    ({ vehicle, leaves, returns, stops }): PlannedTrip => ({
+      id: "",
+      vehicleId: vehicle,
+      driverId: driverIds.get(vehicle) ?? null,
+      from: leaves,
+      to: Math.max(returns, leaves + 1),
+      stops: stops.map(
+        ({ request, leg, kind, place, begin }): Stop => ({
+          requestId: request,
+          leg: rides.get(request)?.[leg === "out" ? 0 : 1]?.leg ?? "OUT",
+          kind: kind === "pickUp" ? "PICK_UP" : "DROP_OFF",
+          placeId: place,
+          at: begin,
+        }),
+      ),
+    }),
+  )
+  const isKept = (trip: PlannedTrip, old: PlannedTrip): boolean =>
+    trip.vehicleId === old.vehicleId && isSame(trip.stops, old.stops)
+  const spare = new Set(movable.filter((old) => !trips.some((trip) => isKept(trip, old))))
+  const put = trips
+    .filter((trip) => !movable.some((old) => isKept(trip, old)))
+    .map((trip) => {
+      const kin = [...spare].filter(({ stops }) => stops.some((stop) => trip.stops.some(isRide(stop))))
+      const old = kin.find(({ vehicleId }) => vehicleId === trip.vehicleId) ?? kin[0]
+      if (old) spare.delete(old)
+      return { ...trip, id: old?.id ?? "" }
+    })
+  return { put, cancel: [...spare].map(({ id }) => id) }
+}

@@ -1,0 +1,101 @@
+import { z } from "zod"
+import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { perhapsId } from "./fleet"
+
+/** One way; there and back, with the car free in between; or there and back with the car waiting. */
+export const REQUEST_SHAPES = ["ONE_WAY", "RETURN", "WAIT"] as const
+export type RequestShape = (typeof REQUEST_SHAPES)[number]
+/** WAITING: for the approver. APPROVED: also when it needs no approval. RETURNED: sent back with a reason. */
+export const REQUEST_STATES = ["WAITING", "APPROVED", "RETURNED", "CANCELLED"] as const
+type RequestState = (typeof REQUEST_STATES)[number]
+export const LEGS = ["OUT", "BACK"] as const
+export type Leg = (typeof LEGS)[number]
+
+/** The origins of requests that the office's own pages make. Any other is the word of a later noun. */
+export const OWN_ORIGINS: readonly string[] = ["form", "line", "link", "meeting"]
+
+export const MOST_RIDERS = 70
+/** The way back begins at most so many days after the way there. */
+export const MOST_DAYS_AWAY = 14
+export const MOST_DAYS_AHEAD = 400
+/** Requests to come that one person can make by their own link. */
+export const MOST_OWN_REQUESTS = 50
+
+export type Payer = { readonly kind: "person" | "unit" | "event"; readonly id: string }
+
+/** What is wanted, with instants in minutes since the epoch. */
+export type Wish = {
+  readonly fromId: string
+  readonly toId: string
+  readonly shape: RequestShape
+  /** When the riders want to leave, or with `arrive` when they must be there. */
+  readonly at: number
+  readonly arrive: boolean
+  readonly backAt: number | null
+  readonly riderIds: readonly string[]
+  readonly groupName: string
+  readonly groupCount: number
+  readonly purpose: string
+  readonly contact: string
+  readonly alone: boolean
+  /** Null: the office pays. */
+  readonly payer: Payer | null
+  readonly holidayReason: string
+}
+
+export type Rider = { readonly personId: string; readonly name: string }
+
+export type CarRequest = Wish & {
+  readonly id: string
+  readonly revision: number
+  readonly state: RequestState
+  readonly riders: readonly Rider[]
+  readonly payerName: string
+  readonly meetingId: string | null
+  readonly originKind: string
+  readonly originKey: string
+  readonly approvedByName: string
+  readonly returnReason: string
+  readonly askedById: string
+  readonly askedByName: string
+}
+
+const clockTime = z.string().regex(/^([01]?\d|2[0-3]):[0-5]\d$/)
+
+/** Where and when, as a form has it. Without `backDay` the way back is on the same day. */
+const journeyFields = z.object({
+  fromId: idInput,
+  toId: perhapsId,
+  /** Instead of `toId`: a place that may not be on the list yet. */
+  toName: z.string().trim().max(60).default(""),
+  shape: z.enum(REQUEST_SHAPES),
+  day: calendarDay,
+  time: clockTime,
+  timeIs: z.enum(["leave", "arrive"]).default("leave"),
+  backDay: z.union([z.literal(""), calendarDay]).default(""),
+  backTime: z.union([z.literal(""), clockTime]).default(""),
+  purpose: z.string().trim().max(100).default(""),
+  holidayReason: z.string().trim().max(100).default(""),
+})
+export type JourneyFields = z.output<typeof journeyFields>
+
+/** Without `requestId` the request is new. `payer`: "", "rider" for the first of them, or "unit:<id>" and the like. */
+export const requestFormAsk = journeyFields.extend({
+  requestId: perhapsId,
+  revision: z.int().min(0).max(1e9).default(0),
+  origin: z.enum(["form", "line"]).default("form"),
+  meetingId: perhapsId,
+  riderIds: z.array(idInput).max(MOST_RIDERS).default([]),
+  groupName: z.string().trim().max(40).default(""),
+  groupCount: z.int().min(0).max(500).default(0),
+  contact: z.string().trim().max(60).default(""),
+  alone: z.boolean().default(false),
+  payer: z.string().max(80).default(""),
+})
+export type RequestForm = z.output<typeof requestFormAsk>
+
+export const ownRequestAsk = journeyFields
+export const oneRequestAsk = z.object({ requestId: idInput })
+export const seenRequestAsk = oneRequestAsk.extend({ revision: z.int().min(0).max(1e9) })
+export const returnRequestAsk = seenRequestAsk.extend({ reason: z.string().trim().min(1).max(200) })
+export const requestLineAsk = z.object({ line: z.string().trim().min(1).max(200) })

@@ -1,0 +1,168 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { nameablePersons, placesFor } from "../queries/choices"
+import { meetingFor, slotsOf } from "../queries/meetings"
+import { requestsOf } from "../queries/requests"
+import { payerOf } from "../rules/form"
+import { isBehind, slotKey } from "../rules/meeting"
+import { isLive, whoOf } from "../rules/rides"
+import { journeyOf } from "../rules/wish"
+import type { CarRule } from "../schema/fleet"
+import type { CarRequest, JourneyFields, RequestForm, returnRequestAsk, seenRequestAsk, Wish } from "../schema/request"
+import { followSlot } from "./follow"
+import { withCars } from "./lock"
+import { placeNamed } from "./places"
+import { cancelRequest, changeRequest, makeRequest, requestById, requestSubject } from "./requests"
+import { tellAboutCars } from "./tell"
+
+// What people do with requests on the office's pages.
+
+type Seen = z.output<typeof seenRequestAsk>
+type Told = Outcome<{ toCall: string[] }>
+
+/** The journey of a form, between places that the actor may choose. A place that is only named is put on the list. */
+export async function journeyFor(tx: Tx, actor: Actor, fields: JourneyFields, before?: CarRequest) {
+  const named = fields.toName === "" ? accept({ placeId: fields.toId }) : await placeNamed(tx, actor, fields.toName)
+  if (!named.ok) return named
+  const toId = named.value.placeId
+  if (toId === "") return refuse({ code: "car_goal_missing", input: "toId" })
+  const offered = [...(await placesFor(tx, actor)).map(({ id }) => id), before?.fromId, before?.toId]
+  if (![fields.fromId, toId].every((id) => offered.includes(id))) return refuse({ code: "no_such_place" })
+  return journeyOf({ ...fields, toId }, (await officeSettingsOf(tx)).zone)
+}
+
+/** Whether the same people have asked for the same already, as after a second click. */
+export async function isAskedAlready(
+  tx: Tx,
+  wish: Pick<Wish, "fromId" | "toId" | "at" | "riderIds" | "groupName">,
+): Promise<boolean> {
+  const alike = await requestsOf(tx, { ...pick(wish, ["fromId", "toId", "groupName"]), at: fromMinutes(wish.at) })
+  return alike.some((other) => isLive(other) && `${other.riderIds}` === `${wish.riderIds}`)
+}
+
+/** Whether the actor may name these riders and this payer. What a request has already stays nameable. */
+async function mayName(tx: Tx, actor: Actor, { riderIds, payer }: Wish, before?: CarRequest): Promise<boolean> {
+  const newPayer = payer?.id === before?.payer?.id ? null : payer
+  const ids = new Set(
+    [...riderIds, ...(newPayer?.kind === "person" ? [newPayer.id] : [])].filter((id) => !before?.riderIds.includes(id)),
+  )
+  if ((await tx.person.count({ where: { id: { in: [...ids] }, AND: await nameablePersons(tx, actor) } })) < ids.size)
+    return false
+  if (newPayer?.kind === "unit") return (await tx.unit.count({ where: { id: newPayer.id } })) > 0
+  return newPayer?.kind !== "event" || (await eventFor(actor, newPayer.id, tx)) !== null
+}
+
+/** Makes or changes a request from the form. Refuses car_request_changed, car_request_known, and as `makeRequest` and `changeRequest`. */
+export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
+  withCars(
+    actor,
+    maySeeTrips,
+    async (tx, rule): Promise<Outcome<{ requestId: string; day: string; toCall: string[] }>> => {
+      const before = form.requestId ? await requestById(tx, form.requestId) : undefined
+      if (form.requestId && !(before && mayChangeRequest(actor, rule, before)))
+        return refuse({ code: "no_such_car_request" })
+      if (before && before.revision !== form.revision) return refuse({ code: "car_request_changed" })
+      const meeting = form.meetingId && !before ? await meetingFor(tx, actor, form.meetingId) : undefined
+      if (meeting === null) return refuse({ code: "no_such_meeting" })
+      const journey = await journeyFor(tx, actor, form, before)
+      if (!journey.ok) return journey
+      const payer = payerOf(form.payer, form.riderIds)
+      if (payer === undefined) return refuse({ code: "bad_input", fields: ["payer"] })
+      const wish = {
+        ...journey.value,
+        ...pick(form, ["riderIds", "groupName", "groupCount", "contact", "alone"]),
+        payer,
+      }
+      if (!(await mayName(tx, actor, wish, before))) return refuse({ code: "no_such_person" })
+      if (before) {
+        // Whoever changes a request for a meeting has seen where and when that is.
+        const slot = (await slotsOf(tx, [before.meetingId])).get(before.meetingId)
+        const changed = await changeRequest(
+          tx,
+          actor,
+          { ...wish, requestId: before.id, originKey: slot && slotKey(slot) },
+          now,
+        )
+        return changed.ok ? accept({ requestId: before.id, day: form.day, ...changed.value }) : changed
+      }
+      if (await isAskedAlready(tx, wish)) return refuse({ code: "car_request_known" })
+      const origin = meeting
+        ? { originKind: "meeting", originKey: slotKey(meeting.slot), meetingId: form.meetingId }
+        : { originKind: form.origin }
+      const made = await makeRequest(tx, actor, { ...wish, ...origin }, now)
+      return made.ok ? accept({ ...made.value, day: form.day, toCall: [] }) : made
+    },
+  )
+
+/** Runs `work` on a request as the actor has seen it. One that they may not touch reads as not found. */
+const withRequest = (
+  actor: Actor,
+  { requestId, revision }: Seen,
+  may: (actor: Actor, rule: CarRule, request: CarRequest) => boolean,
+  work: (tx: Tx, request: CarRequest) => Promise<Told>,
+): Promise<Told> =>
+  withCars(actor, maySeeTrips, async (tx, rule): Promise<Told> => {
+    const request = await requestById(tx, requestId)
+    if (!request || !may(actor, rule, request)) return refuse({ code: "no_such_car_request" })
+    return request.revision === revision ? work(tx, request) : refuse({ code: "car_request_changed" })
+  })
+
+export const withdrawRequest = (actor: Actor, ask: Seen, now: Date) =>
+  withRequest(actor, ask, mayChangeRequest, (tx) => cancelRequest(tx, actor, { requestId: ask.requestId }, now))
+
+/** Moves a request after its meeting, or cancels it with the meeting. */
+export const followMeeting = (actor: Actor, ask: Seen, now: Date) =>
+  withRequest(actor, ask, mayChangeRequest, async (tx, request) => {
+    const slot = (await slotsOf(tx, [request.meetingId])).get(request.meetingId) ?? null
+    return isLive(request) && isBehind(request, slot)
+      ? followSlot(tx, actor, { request, slot }, now)
+      : accept({ toCall: [] })
+  })
+
+async function setApproval(tx: Tx, actor: Actor, request: CarRequest, step: "approve" | "refer"): Promise<Told> {
+  if (!isLive(request)) return refuse({ code: "car_request_closed", who: whoOf(request) })
+  const data =
+    step === "approve" ? { state: "APPROVED", approvedByName: actor.name } : { state: "WAITING", approvedByName: "" }
+  await tx.carRequest.update({ where: { id: request.id }, data: { ...data, revision: { increment: 1 } } })
+  await writeAudit(tx, actor, { action: `car_request.${step}`, subject: requestSubject(request) })
+  return accept({ toCall: [] })
+}
+
+export const approveRequest = (actor: Actor, ask: Seen) =>
+  withRequest(actor, ask, mayApproveCars, (tx, request) => setApproval(tx, actor, request, "approve"))
+
+/** The dispatcher asks the approver, before a car is hired. */
+export const referRequest = (actor: Actor, ask: Seen) =>
+  withRequest(actor, ask, mayDispatch, (tx, request) => setApproval(tx, actor, request, "refer"))
+
+const mayReturn = (actor: Actor, rule: CarRule): boolean => mayDispatch(actor, rule) || mayApproveCars(actor, rule)
+
+/** Sends a request back, and tells its riders why. */
+export const returnRequest = (actor: Actor, { reason, ...ask }: z.output<typeof returnRequestAsk>, now: Date) =>
+  withRequest(actor, ask, mayReturn, async (tx, request) => {
+    if (!isLive(request)) return refuse({ code: "car_request_closed", who: whoOf(request) })
+    const returned = await cancelRequest(tx, actor, { requestId: request.id, reason, untold: request.riderIds }, now)
+    if (!returned.ok || (request.backAt ?? request.at) < toMinutes(now)) return returned
+    const { zone } = await officeSettingsOf(tx)
+    const { name: to } = await tx.place.findUniqueOrThrow({ where: { id: request.toId } })
+    const lines = (locale: Locale): string[] => [
+      wordsFor(locale, "cars")("mail.returned", {
+        when: dayAndTime(fromMinutes(request.at), zone, locale),
+        to,
+        reason,
+      }),
+    ]
+    const toCall = await tellAboutCars(tx, { personIds: request.riderIds, lines }, now)
+    return accept({ toCall: [...returned.value.toCall, ...toCall] })
+  })

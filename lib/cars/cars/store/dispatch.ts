@@ -1,0 +1,41 @@
+import { planDay } from "@/lib/cars/dispatch/rules/plan"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { daySpan, planOfDay } from "../queries/plan"
+import { requestsOf, servedRequests } from "../queries/requests"
+import { draftOf, poseProblem, ridesToDispatch } from "../rules/problem"
+import { dayIn } from "../rules/rides"
+import { recordChange } from "./changes"
+import { lockCars } from "./lock"
+import { writeDraft } from "./write"
+
+/**
+ * Gives these requests cars by automatic dispatch, day by day, in the caller's transaction. The caller has checked the right. It
+ * can be taken back on the board. `unserved`: the ids of those that still lack a car for some way.
+ */
+export async function dispatchRequests(
+  tx: Tx,
+  actor: Actor,
+  requestIds: readonly string[],
+  now: Date,
+): Promise<Outcome<{ unserved: string[]; toCall: string[] }>> {
+  await lockCars(tx)
+  const office = await officeSettingsOf(tx)
+  const asked = { id: { in: [...requestIds] } }
+  const minutes = (await requestsOf(tx, asked)).flatMap(({ at, backAt }) => [at, backAt ?? at])
+  const toCall: string[] = []
+  for (const day of new Set(minutes.map((minute) => dayIn(office, minute)))) {
+    const plan = await planOfDay(tx, day, now)
+    const wanted = ridesToDispatch(plan, day).filter(({ requestId }) => requestIds.includes(requestId))
+    if (wanted.length === 0) continue
+    const posed = poseProblem(plan, daySpan(day, office.zone), wanted)
+    const written = await writeDraft(tx, actor, plan, draftOf(posed, planDay(posed.problem).trips))
+    if (!written.ok) return written
+    await recordChange(tx, actor, plan, { day, kind: "auto" }, written.value)
+    toCall.push(...written.value.toCall)
+  }
+  const unserved = (await servedRequests(tx, asked)).filter(({ served }) => !served).map(({ id }) => id)
+  return accept({ unserved, toCall: [...new Set(toCall)] })
+}

@@ -1,0 +1,72 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import type { Tx } from "@/lib/platform/db"
+import { licenceFor, mayDrive } from "../rules/fitness"
+import { type DriverAsk, MOST_VEHICLES, type VehicleAsk } from "../schema/fleet"
+import { lockCars } from "./lock"
+
+// These run in the caller's transaction, who has checked the right.
+
+const VEHICLE_FIELDS = [
+  "name",
+  "plate",
+  "seats",
+  "licence",
+  "inspectionUntil",
+  "insuranceUntil",
+  "hired",
+  "retired",
+] as const
+const DRIVER_FIELDS = ["licence", "licenceUntil", "hired", "retired"] as const
+
+/** Adds or changes a vehicle. Refusals: no_such_vehicle, no_such_driver, vehicle_known, vehicle_licence_too_low, too_many_records. */
+export async function saveVehicle(
+  tx: Tx,
+  actor: Actor,
+  { vehicleId, ...ask }: VehicleAsk,
+): Promise<Outcome<{ vehicleId: string }>> {
+  await lockCars(tx)
+  const before = await tx.vehicle.findUnique({ where: { id: vehicleId } })
+  if (vehicleId && !before) return refuse({ code: "no_such_vehicle" })
+  if (!before && (await tx.vehicle.count()) >= MOST_VEHICLES)
+    return refuse({ code: "too_many_records", most: MOST_VEHICLES })
+  const plate = ask.plate.normalize("NFKC").toUpperCase()
+  const twin = await tx.vehicle.findFirst({
+    where: { id: { not: vehicleId }, OR: [{ name: ask.name }, ...(plate ? [{ plate }] : [])] },
+  })
+  if (twin) return refuse({ code: "vehicle_known", name: twin.name, input: twin.name === ask.name ? "name" : "plate" })
+  if (ask.driverId && (await tx.driver.count({ where: { id: ask.driverId } })) === 0)
+    return refuse({ code: "no_such_driver" })
+  const needed = licenceFor(ask.seats)
+  const licence = ask.licence || needed
+  if (needed !== "C1" && licence !== "A3" && !mayDrive(licence, needed))
+    return refuse({ code: "vehicle_licence_too_low", seats: ask.seats, needed, input: "licence" })
+  const data = { ...ask, plate, licence, driverId: ask.driverId || null }
+  const row = before ? await tx.vehicle.update({ where: { id: vehicleId }, data }) : await tx.vehicle.create({ data })
+  await writeAudit(tx, actor, {
+    action: "fleet.vehicle",
+    subject: { kind: "fleet", id: row.id, title: row.name },
+    before: before && pick(before, VEHICLE_FIELDS),
+    after: pick(row, VEHICLE_FIELDS),
+  })
+  return accept({ vehicleId: row.id })
+}
+
+/** Makes a person a driver, or changes the driver that they are. Refuses no_such_person. */
+export async function saveDriver(tx: Tx, actor: Actor, ask: DriverAsk): Promise<Outcome<{ driverId: string }>> {
+  await lockCars(tx)
+  const { personId } = ask
+  const person = await tx.person.findUnique({ where: { id: personId }, select: { name: true, driver: true } })
+  if (!person) return refuse({ code: "no_such_person" })
+  const details = pick(ask, DRIVER_FIELDS)
+  const { id } = await tx.driver.upsert({ where: { personId }, create: { personId, ...details }, update: details })
+  await writeAudit(tx, actor, {
+    action: "fleet.driver",
+    subject: { kind: "fleet", id, title: person.name },
+    before: person.driver && pick(person.driver, DRIVER_FIELDS),
+    after: details,
+  })
+  return accept({ driverId: id })
+}

@@ -1,0 +1,238 @@
+import { z } from "zod"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { passingRoles } from "@/lib/core/contracts/roles"
+import type { AnswerLine, Change, OnChange, Responder, Told, Writing } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import type { Tx } from "@/lib/platform/db"
+import { fleetOf } from "../queries/fleet"
+import { daySpan, planOf } from "../queries/plan"
+import { requestsOf, servedRequests } from "../queries/requests"
+import { tripsOf } from "../queries/trips"
+import { warningsOf } from "../rules/effects"
+import { judgeDraft } from "../rules/judge"
+import { changesVenue, type MeetingSlot, timesFollowing } from "../rules/meeting"
+import { placeRide } from "../rules/moves"
+import { refitted } from "../rules/refit"
+import { isLive, legsOf, tripOf, tripsAfter, whoOf } from "../rules/rides"
+import { type CarRequest, LEGS } from "../schema/request"
+import { followSlot } from "./follow"
+import { lockCars } from "./lock"
+import { withoutRider } from "./own"
+import { changeRequest, planAround, requestById } from "./requests"
+import { writeDraft } from "./write"
+
+// Those on the event's list hear of it with the published change. Drivers and other riders are not on that list, and hear at once.
+
+const say = wordsOf("cars")
+const LIVE = { state: { in: ["WAITING", "APPROVED"] } }
+
+/** A request before the change. As records of changes store it: only add to it, with defaults. */
+const keptRequests = z.array(
+  z.object({
+    requestId: z.string(),
+    at: z.number(),
+    backAt: z.number().nullable(),
+    toId: z.string(),
+    originKey: z.string(),
+    riderIds: z.array(z.string()).readonly(),
+    payer: z.object({ kind: z.enum(["person", "unit", "event"]), id: z.string() }).nullable(),
+    vehicles: z.array(z.object({ leg: z.enum(LEGS), vehicleId: z.string() })),
+  }),
+)
+
+type Step = {
+  readonly request: CarRequest
+  readonly line: AnswerLine
+  readonly told: readonly Told[]
+  readonly run: (writing: Writing & { idOf: (id: string) => string }) => Promise<Outcome<unknown>>
+}
+
+const listedRiders = ({ before }: Change, { riderIds }: CarRequest) =>
+  before.participants.filter(({ personId }) => riderIds.includes(personId))
+
+async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): Promise<MeetingSlot | null> {
+  const meeting = moved.find(({ id }) => id === meetingId)
+  if (!meeting || meeting.cancelled || meeting.from === null || meeting.to === null) return null
+  const room = await tx.room.findUnique({ where: { id: meeting.roomId ?? "" }, select: { venueId: true } })
+  return { from: meeting.from, to: meeting.to, venueId: room?.venueId ?? "" }
+}
+
+/** A request follows its meeting, and keeps its car if that fits. */
+async function following(change: Change, request: CarRequest, tx: Tx): Promise<Step[]> {
+  const slot = await slotAfter(change, request.meetingId, tx)
+  const times = slot ? timesFollowing(request, slot) : request
+  const place =
+    slot && changesVenue(request, slot) ? await tx.place.findUnique({ where: { venueId: slot.venueId } }) : undefined
+  const after = { ...request, ...times, toId: place?.id ?? request.toId }
+  const ends = !slot || after.toId === request.fromId
+  const isSame = !ends && place === undefined && after.at === request.at && after.backAt === request.backAt
+  if (isSame) return []
+  const plan = await planAround(tx, [request, after], change.now)
+  const rides = legsOf(request).map((leg) => ({ requestId: request.id, leg }))
+  const trips = rides.flatMap((ride) => tripOf(plan.trips, ride) ?? [])
+  const who = whoOf(request)
+  const key = request.id
+  if (trips.some(({ state }) => state !== "PLANNED")) {
+    const line = { key, tone: "warning", words: say((t) => t("change.driven", { who })) } as const
+    return [{ request, line, told: [], run: async () => accept(null) }]
+  }
+  const draft = ends ? null : refitted(plan, after)
+  const loses =
+    draft && trips.length > 0 && (place === null || rides.some((ride) => !tripOf(tripsAfter(plan, draft), ride)))
+  const outcome = ends ? "ends" : loses ? "loses" : trips.length > 0 ? "keeps" : "moves"
+  const words = say((t, locale) =>
+    t(`change.${outcome}`, { who, when: dayAndTime(fromMinutes(after.at), change.event.zone, locale) }),
+  )
+  const listed = listedRiders(change, request)
+  const untold = listed.map(({ personId }) => personId)
+  return [
+    {
+      request,
+      line: { key, words, ...(loses ? { tone: "warning" as const } : {}) },
+      told: listed.map(({ id }) => ({ id, words, about: `car ${key}` })),
+      run: ({ tx: writing, actor, now }) => followSlot(writing, actor, { request, slot, untold }, now),
+    },
+  ]
+}
+
+/** Who does not come to a meeting needs no car to it. Their substitute gets the seat. */
+function leaving(change: Change, request: CarRequest): Step[] {
+  const { absence } = change
+  const meeting = change.before.meetings.find(({ id }) => id === request.meetingId)
+  if (!absence || !meeting || !absence.covers(meeting)) return []
+  const { person, substitute } = absence
+  const words = say((t, locale) => {
+    const values = { who: person.name, when: dayAndTime(fromMinutes(request.at), change.event.zone, locale) }
+    return substitute ? t("change.passes", { ...values, other: substitute.name }) : t("change.leaves", values)
+  })
+  const run: Step["run"] = async ({ tx, actor, now, idOf }) => {
+    const other = substitute && (await tx.participation.findUnique({ where: { id: idOf(substitute.id) } }))
+    const untold = [person.personId, ...(other ? [other.personId] : [])]
+    const left = await withoutRider(
+      tx,
+      actor,
+      request,
+      { personId: person.personId, substituteId: other?.personId, untold },
+      now,
+    )
+    return left.ok || left.refusal.code !== "car_request_driven" ? left : accept(null)
+  }
+  const lines = [person, ...(substitute ? [substitute] : [])].map(({ id }) => ({
+    id,
+    words,
+    about: `car ${request.id}`,
+  }))
+  return [{ request, line: { key: request.id, words }, told: lines, run }]
+}
+
+/** Gives a request its old times and riders back, and its old vehicles where they are free. False when it has no car again. */
+async function restore(
+  { tx, actor, now }: Writing,
+  { vehicles, ...old }: z.output<typeof keptRequests>[number],
+): Promise<boolean> {
+  if (!(await changeRequest(tx, actor, old, now)).ok) return false
+  const request = await requestById(tx, old.requestId)
+  let isWhole = true
+  for (const { leg, vehicleId } of request ? vehicles : []) {
+    const plan = await planAround(tx, request ? [request] : [], now)
+    const key = { requestId: old.requestId, leg }
+    if (tripOf(plan.trips, key)) continue
+    const placed = placeRide(plan, key, { vehicleId })
+    const fits = placed.ok && warningsOf(plan, placed.value).length === 0
+    if (!fits || !(await writeDraft(tx, actor, plan, placed.value)).ok) isWhole = false
+  }
+  return isWhole
+}
+
+const rides: Responder = {
+  title: () => say((t) => t("title")),
+  page: "cars",
+  async answer(change, tx) {
+    const { absence, moved, event, now } = change
+    if (!absence && moved.length === 0) return { lines: [] }
+    const concerned = absence
+      ? { meeting: { eventId: event.id }, at: { gt: now }, riders: { some: { personId: absence.person.personId } } }
+      : { meetingId: { in: moved.map(({ id }) => id) } }
+    const steps: Step[] = []
+    for (const request of await requestsOf(tx, { ...LIVE, ...concerned }))
+      steps.push(...(absence ? leaving(change, request) : await following(change, request, tx)))
+    return {
+      lines: steps.map(({ line }) => line),
+      told: steps.flatMap(({ told }) => told),
+      async apply(applying) {
+        if (steps.length === 0) return accept([])
+        await lockCars(applying.tx)
+        const before = await servedRequests(applying.tx, { id: { in: steps.map(({ request }) => request.id) } })
+        for (const { run } of steps) {
+          const done = await run(applying)
+          if (!done.ok) return done
+        }
+        return accept(
+          before.filter(isLive).map((request) => ({
+            ...pick(request, ["at", "backAt", "toId", "originKey", "riderIds", "payer"]),
+            requestId: request.id,
+            vehicles: request.rides.map(({ leg, vehicleId }) => ({ leg, vehicleId })),
+          })),
+        )
+      },
+    }
+  },
+  async undo(undoing, kept) {
+    const lines: AnswerLine[] = []
+    for (const old of keptRequests.parse(kept ?? [])) {
+      const isWhole = await restore(undoing, old)
+      const request = await requestById(undoing.tx, old.requestId)
+      if (!request) continue
+      const words = say((t) => t(isWhole ? "change.restored" : "change.restoredWithoutCar", { who: whoOf(request) }))
+      lines.push({ key: old.requestId, words, ...(isWhole ? {} : { tone: "warning" as const }) })
+    }
+    return accept({ lines })
+  },
+}
+
+/** A driver who is on leave from the event hands the trips of that time to another driver on its list. */
+const driving = passingRoles({
+  title: () => say((t) => t("title")),
+  page: "cars",
+  async held({ person, covers, others }, { event, now }, tx) {
+    const within = {
+      gt: now,
+      lt: fromMinutes(daySpan(event.endsOn, event.zone).to),
+      gte: fromMinutes(daySpan(event.startsOn, event.zone).from),
+    }
+    const all = await tripsOf(tx, { state: "PLANNED", startsAt: within, driver: { personId: person.personId } })
+    const trips = all.filter(({ from }) => covers(fromMinutes(from)))
+    if (trips.length === 0) return []
+    const plan = await planOf(tx, trips, now)
+    return trips.map((trip) => ({
+      key: trip.id,
+      name: say(
+        (t, locale) =>
+          `${t("ticket", { ticket: trip.ticket })} ${dayAndTime(fromMinutes(trip.from), plan.zone, locale)}`,
+      ),
+      successors: others(fromMinutes(trip.from)).filter(({ personId }) =>
+        plan.drivers.some(
+          (driver) =>
+            driver.personId === personId && !judgeDraft(plan, { put: [{ ...trip, driverId: driver.id }], cancel: [] }),
+        ),
+      ),
+    }))
+  },
+  async pass({ tx, actor, now }, { key, from, to }) {
+    await lockCars(tx)
+    const { drivers } = await fleetOf(tx)
+    const places = await tx.participation.findMany({ where: { id: { in: [from?.id ?? "", to?.id ?? ""] } } })
+    const [old, next] = [from, to].map((holder) =>
+      drivers.find(({ personId }) => places.some((place) => place.id === holder?.id && place.personId === personId)),
+    )
+    const [trip] = await tripsOf(tx, { id: key, state: "PLANNED", driverId: old?.id ?? "" })
+    if (!trip || !next) return accept(false)
+    const draft = { put: [{ ...trip, driverId: next.id }], cancel: [] }
+    return accept((await writeDraft(tx, actor, await planOf(tx, [trip], now), draft)).ok)
+  },
+})
+
+export const onChange = { rides, driving } satisfies OnChange

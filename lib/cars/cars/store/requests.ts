@@ -1,0 +1,260 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { daySpan, isHoliday, planOf } from "../queries/plan"
+import { requestsOf } from "../queries/requests"
+import { carRuleOf } from "../queries/rule"
+import { ruleWantsApproval } from "../rules/approval"
+import { rideChanges } from "../rules/effects"
+import { planAfter, takeOff } from "../rules/moves"
+import { changedLegs, refitted, withRequest } from "../rules/refit"
+import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
+import { wishRefusal } from "../rules/wish"
+import { type CarRequest, LEGS, type Wish } from "../schema/request"
+import { type CarPlan, NO_CHANGE } from "../schema/trip"
+import { lockCars } from "./lock"
+import { rideLine, tellAboutCars } from "./tell"
+import { renewHolds, writeDraft } from "./write"
+
+// These run in the caller's transaction, who has checked the right.
+
+/** `approvedByName`: somebody has approved it already, as part of something larger. */
+type NewRequest = Pick<Wish, "fromId" | "toId" | "at"> &
+  Partial<Wish> & {
+    readonly originKind: string
+    readonly originKey?: string
+    readonly meetingId?: string | null
+    readonly approvedByName?: string
+  }
+
+const BLANK = {
+  shape: "ONE_WAY",
+  arrive: false,
+  backAt: null,
+  riderIds: [],
+  groupName: "",
+  groupCount: 0,
+  purpose: "",
+  contact: "",
+  alone: false,
+  payer: null,
+  holidayReason: "",
+} as const satisfies Partial<Wish>
+
+const columnsOf = (wish: Wish) => ({
+  ...pick(wish, ["fromId", "toId", "shape", "arrive", "groupName", "groupCount"]),
+  ...pick(wish, ["purpose", "contact", "alone", "holidayReason"]),
+  at: fromMinutes(wish.at),
+  backAt: wish.backAt === null ? null : fromMinutes(wish.backAt),
+  payerPersonId: wish.payer?.kind === "person" ? wish.payer.id : null,
+  payerUnitId: wish.payer?.kind === "unit" ? wish.payer.id : null,
+  payerEventId: wish.payer?.kind === "event" ? wish.payer.id : null,
+})
+const riderRows = ({ riderIds }: Wish) => riderIds.map((personId, position) => ({ personId, position }))
+
+const tidied = (wish: Wish): Wish => ({
+  ...wish,
+  riderIds: [...new Set(wish.riderIds)],
+  backAt: wish.shape === "ONE_WAY" ? null : wish.backAt,
+})
+
+/**
+ * Checks a wish. Its value says whether it needs approval, and has the reason for a holiday: the purpose, unless one is given.
+ * Nobody who has died gets on; `aboard` are those who ride already.
+ */
+async function checked(
+  tx: Tx,
+  wish: Wish,
+  now: Date,
+  aboard: readonly string[] = [],
+): Promise<Outcome<{ needsApproval: boolean; holidayReason: string }>> {
+  const refusal = wishRefusal(wish, toMinutes(now))
+  if (refusal) return refuse(refusal)
+  const places = await tx.place.findMany({ where: { id: { in: [wish.fromId, wish.toId] } } })
+  if (places.length < 2) return refuse({ code: "no_such_place" })
+  const personIds = new Set([...wish.riderIds, ...(wish.payer?.kind === "person" ? [wish.payer.id] : [])])
+  if ((await tx.person.count({ where: { id: { in: [...personIds] } } })) < personIds.size)
+    return refuse({ code: "no_such_person" })
+  const dead = await tx.person.findFirst({
+    where: { id: { in: wish.riderIds.filter((id) => !aboard.includes(id)) }, death: { isNot: null } },
+    select: { name: true },
+  })
+  if (dead) return refuse({ code: "car_rider_dead", name: dead.name })
+  const office = await officeSettingsOf(tx)
+  const onHoliday = [wish.at, wish.backAt ?? wish.at].some((minute) => isHoliday(dayIn(office, minute), office.ownDays))
+  const holidayReason = onHoliday ? wish.holidayReason || wish.purpose : ""
+  if (onHoliday && holidayReason === "") return refuse({ code: "car_holiday_reason", input: "holidayReason" })
+  return accept({ needsApproval: onHoliday || ruleWantsApproval(await carRuleOf(tx), places), holidayReason })
+}
+
+export async function requestById(tx: Tx, requestId: string): Promise<CarRequest | undefined> {
+  return (await requestsOf(tx, { id: requestId }))[0]
+}
+
+const audited = (request: CarRequest) => ({
+  riders: whoOf(request),
+  purpose: request.purpose,
+  payer: request.payerName,
+  startsAt: fromMinutes(request.at).toISOString(),
+  endsAt: request.backAt === null ? null : fromMinutes(request.backAt).toISOString(),
+})
+export const requestSubject = (request: CarRequest) => ({ kind: "car_request", id: request.id, title: whoOf(request) })
+
+/** Makes a request, which waits for the approver where the office's rule or a holiday wants it. Refuses as `wishRefusal`, and car_rider_dead. */
+export async function makeRequest(
+  tx: Tx,
+  actor: Actor,
+  ask: NewRequest,
+  now: Date,
+): Promise<Outcome<{ requestId: string }>> {
+  await lockCars(tx)
+  const wish = tidied({ ...BLANK, ...ask })
+  const check = await checked(tx, wish, now)
+  if (!check.ok) return check
+  const { originKind, originKey, meetingId, approvedByName = "" } = ask
+  const { id } = await tx.carRequest.create({
+    data: {
+      ...columnsOf({ ...wish, holidayReason: check.value.holidayReason }),
+      originKind,
+      originKey,
+      meetingId,
+      approvedByName,
+      state: check.value.needsApproval && approvedByName === "" ? "WAITING" : "APPROVED",
+      askedById: actorId(actor),
+      askedByName: actor.name,
+      createdAt: now,
+      riders: { createMany: { data: riderRows(wish) } },
+    },
+  })
+  const made = await requestById(tx, id)
+  if (made)
+    await writeAudit(tx, actor, { action: "car_request.make", subject: requestSubject(made), after: audited(made) })
+  return accept({ requestId: id })
+}
+
+/** The plan of the days of some wishes. */
+export async function planAround(tx: Tx, wishes: readonly Wish[], now: Date): Promise<CarPlan> {
+  const office = await officeSettingsOf(tx)
+  const days = new Set(wishes.flatMap(({ at, backAt }) => [at, backAt ?? at]).map((minute) => dayIn(office, minute)))
+  const spans: Interval[] = [...days].map((day) => daySpan(day, office.zone))
+  return planOf(
+    tx,
+    spans,
+    now,
+    wishes.flatMap(({ fromId, toId }) => [fromId, toId]),
+  )
+}
+
+/** `untold`: persons who get no message, because they hear it otherwise or have died. */
+type Quietly = { readonly untold?: readonly string[] }
+/** `toCall`: the names of those whom no message reaches. */
+type Changed = Outcome<{ toCall: string[] }>
+
+/** Tells those who get on or off a ride that has a car, and holds their time. */
+async function changeRiders(tx: Tx, plan: CarPlan, before: CarRequest, after: CarRequest, untold: readonly string[]) {
+  const trips = plan.trips.filter(
+    ({ state, stops }) => state !== "DONE" && stops.some(({ requestId }) => requestId === after.id),
+  )
+  for (const trip of trips) await renewHolds(tx, plan, trip)
+  const seats = rideChanges({ ...plan, trips: [] }, { ...NO_CHANGE, put: trips }).filter(
+    ({ requestId, after: seat }) => requestId === after.id && seat && seat.dropOff.at > plan.now,
+  )
+  const personIds = [...before.riderIds, ...after.riderIds].filter(
+    (id) => before.riderIds.includes(id) !== after.riderIds.includes(id) && !untold.includes(id),
+  )
+  const lines = (locale: Locale, personId: string): string[] =>
+    seats.map((seat) =>
+      rideLine(plan, after.riderIds.includes(personId) ? seat : { ...seat, before: seat.after, after: null }, locale),
+    )
+  return seats.length > 0 ? tellAboutCars(tx, { personIds, lines }, fromMinutes(plan.now)) : []
+}
+
+/**
+ * Changes a request, or hands in again one that was sent back or cancelled. A ride that has a car keeps it if that still fits, and
+ * else waits for another. Approval lapses when a place or the day changes. Refuses as `makeRequest`, and car_request_driven.
+ */
+export async function changeRequest(
+  tx: Tx,
+  actor: Actor,
+  { requestId, untold = [], originKey, ...change }: Partial<Wish> & Quietly & { requestId: string; originKey?: string },
+  now: Date,
+): Promise<Changed> {
+  await lockCars(tx)
+  const before = await requestById(tx, requestId)
+  if (!before) return refuse({ code: "no_such_car_request" })
+  const wish = tidied({ ...before, ...change })
+  const check = await checked(tx, wish, now, isLive(before) ? before.riderIds : [])
+  if (!check.ok) return check
+  const plan = await planAround(tx, [before, wish], now)
+  const stateOf = (leg: (typeof LEGS)[number]) => tripOf(plan.trips, { requestId, leg })?.state ?? "PLANNED"
+  const isBooked = LEGS.some((leg) => stateOf(leg) === "DONE")
+  const changesBooks = before.payer?.id !== wish.payer?.id || `${before.riderIds}` !== `${wish.riderIds}`
+  if (changedLegs(before, wish).some((leg) => stateOf(leg) !== "PLANNED") || (isBooked && changesBooks))
+    return refuse({ code: "car_request_driven" })
+  const isSameJourney =
+    before.fromId === wish.fromId && before.toId === wish.toId && dayIn(plan, before.at) === dayIn(plan, wish.at)
+  const stands = isLive(before) && isSameJourney && before.holidayReason === check.value.holidayReason
+  const state = stands ? before.state : check.value.needsApproval ? "WAITING" : "APPROVED"
+  await tx.carRequest.update({
+    where: { id: requestId },
+    data: {
+      ...columnsOf({ ...wish, holidayReason: check.value.holidayReason }),
+      originKey,
+      state,
+      approvedByName: stands ? before.approvedByName : "",
+      returnReason: "",
+      revision: { increment: 1 },
+      riders: { deleteMany: {}, createMany: { data: riderRows(wish) } },
+    },
+  })
+  const after = (await requestById(tx, requestId)) ?? before
+  const record = { action: "car_request.change", subject: requestSubject(after) }
+  await writeAudit(tx, actor, { ...record, before: audited(before), after: audited(after) })
+  const draft = refitted(plan, after)
+  const next = withRequest(plan, after)
+  const written = await writeDraft(tx, actor, next, draft, untold)
+  if (!written.ok) return written
+  if (`${before.riderIds}` === `${after.riderIds}`) return accept({ toCall: written.value.toCall })
+  const toCall = await changeRiders(tx, planAfter(next, draft), before, after, untold)
+  return accept({ toCall: [...written.value.toCall, ...toCall] })
+}
+
+/**
+ * Cancels a request, or with a `reason` sends it back. Its rides that are not over leave their trips; a trip that is left empty is
+ * cancelled, and keeps its number. Refuses no_such_car_request.
+ */
+export async function cancelRequest(
+  tx: Tx,
+  actor: Actor,
+  { requestId, reason, untold = [] }: Quietly & { requestId: string; reason?: string },
+  now: Date,
+): Promise<Changed> {
+  await lockCars(tx)
+  const request = await requestById(tx, requestId)
+  if (!request) return refuse({ code: "no_such_car_request" })
+  if (request.state === "CANCELLED") return accept({ toCall: [] })
+  const plan = await planAround(tx, [request], now)
+  const written = await writeDraft(
+    tx,
+    actor,
+    plan,
+    takeOff(
+      plan,
+      LEGS.map((leg) => ({ requestId, leg })),
+    ),
+    untold,
+  )
+  if (!written.ok) return written
+  await tx.carRequest.update({
+    where: { id: requestId },
+    data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
+  })
+  const action = reason ? "car_request.return" : "car_request.cancel"
+  await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
+  return accept({ toCall: written.value.toCall })
+}

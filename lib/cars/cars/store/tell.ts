@@ -1,0 +1,120 @@
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { openOffice } from "@/lib/core/events/store/office"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { newsOf, peopleTold, type RideChange, type TripChange } from "../rules/effects"
+import { ridersOn } from "../rules/judge"
+import { requestIn } from "../rules/rides"
+import { placeName } from "../rules/roads"
+import type { CarPlan, Draft } from "../schema/trip"
+
+/** What begins within so many minutes is told also in quiet hours. */
+const SOON = 8 * 60
+
+type Telling = {
+  readonly personIds: readonly string[]
+  readonly lines: (locale: Locale, personId: string) => string[]
+  readonly urgentBy?: string
+}
+
+/** Puts a message about cars to each of these persons into the outbox. Returns the names of those whom no channel reaches. */
+export async function tellAboutCars(tx: Tx, { personIds, lines, urgentBy }: Telling, now: Date): Promise<string[]> {
+  if (personIds.length === 0) return []
+  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
+  // Messages and personal pages belong to a list. As guests of the office they see nothing of its duty.
+  const people = personIds.map((personId) => ({ personId, category: "INVITED" as const }))
+  const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
+  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
+  if (!enlisted.ok || !office) throw new Error("Riders and drivers could not be put on the office's list.")
+  const persons = new Map([...enlisted.value.ids].map(([personId, id]) => [id, personId]))
+  const words = (locale: Locale, id: string) => ({
+    title: wordsFor(locale, "cars")("mail.title"),
+    body: "",
+    lines: lines(locale, persons.get(id) ?? ""),
+  })
+  const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "cars")("mail.sender") }
+  return (await tellPeople(tx, head, { key: `cars:${newId()}`, to: [...persons.keys()], words, urgentBy }, now)).toCall
+}
+
+const whenOf = (plan: CarPlan, minute: number, locale: Locale): string =>
+  dayAndTime(fromMinutes(minute), plan.zone, locale)
+
+function vehicleTitle(plan: CarPlan, vehicleId: string): string {
+  const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
+  return [vehicle?.name, vehicle?.plate].filter(Boolean).join(" ")
+}
+
+/** What the riders of a ride are told. `phones`: of the drivers, by id. */
+export function rideLine(
+  plan: CarPlan,
+  change: RideChange,
+  locale: Locale,
+  phones?: ReadonlyMap<string, string>,
+): string {
+  const t = wordsFor(locale, "cars")
+  const seat = change.after ?? change.before
+  if (!seat) return ""
+  const way = {
+    when: whenOf(plan, seat.pickUp.at, locale),
+    from: placeName(plan, seat.pickUp.placeId),
+    to: placeName(plan, seat.dropOff.placeId),
+  }
+  if (!change.after) return t("mail.rideLost", way)
+  const name = plan.drivers.find(({ id }) => id === seat.driverId)?.name
+  const driver = [name, phones?.get(seat.driverId ?? "")].filter(Boolean).join(" ")
+  const car = { ...way, vehicle: vehicleTitle(plan, seat.vehicleId), driver }
+  return t(change.before ? "mail.rideChanged" : "mail.rideGiven", car)
+}
+
+function tripLines(plan: CarPlan, { before, after }: TripChange, driverId: string, locale: Locale): string[] {
+  const trip = after?.driverId === driverId ? after : before?.driverId === driverId ? before : null
+  if (!trip) return []
+  const key = trip === before ? "tripLost" : before?.driverId === driverId ? "tripChanged" : "tripGiven"
+  const places = trip.stops
+    .map(({ placeId }) => placeName(plan, placeId))
+    .filter((name, at, all) => name !== all[at - 1])
+  const values = {
+    when: whenOf(plan, trip.from, locale),
+    vehicle: vehicleTitle(plan, trip.vehicleId),
+    who: listed(ridersOn(plan, trip), locale),
+    route: places.join(" → "),
+  }
+  return [wordsFor(locale, "cars")(`mail.${key}`, values)]
+}
+
+/** Tells every rider and driver what a draft changes for them, in one message each. `except`: persons who hear it otherwise, or must not. */
+export async function tellOfDraft(
+  tx: Tx,
+  byName: string,
+  plan: CarPlan,
+  draft: Draft,
+  except: readonly string[],
+): Promise<string[]> {
+  const { rides, trips } = newsOf(plan, draft)
+  const personIds = peopleTold(plan, draft)
+    .map(({ personId }) => personId)
+    .filter((personId) => !except.includes(personId))
+  const drivers = await tx.driver.findMany({
+    select: { id: true, personId: true, person: { select: { phone: true } } },
+  })
+  const phones = new Map(drivers.map(({ id, person }) => [id, person.phone]))
+  const lines = (locale: Locale, personId: string): string[] => [
+    ...rides
+      .filter(({ requestId }) => requestIn(plan, requestId).riderIds.includes(personId))
+      .map((change) => rideLine(plan, change, locale, phones)),
+    ...drivers
+      .filter((driver) => driver.personId === personId)
+      .flatMap(({ id }) => trips.flatMap((change) => tripLines(plan, change, id, locale))),
+  ]
+  const isSoon = trips.some(({ before, after }) => [before, after].some((trip) => trip && trip.from < plan.now + SOON))
+  return tellAboutCars(tx, { personIds, lines, urgentBy: isSoon ? byName : undefined }, fromMinutes(plan.now))
+}

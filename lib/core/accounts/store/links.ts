@@ -1,0 +1,98 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import {
+  type IssuedLink,
+  type LinkHolder,
+  type LinkRefusal,
+  lockLinkHolders,
+  makeLinks,
+  printableLink,
+} from "./link-rows"
+
+/** Records a name or the number of people, never a token. */
+const record = (tx: Tx, actor: Actor, eventId: string, action: string, holders: readonly LinkHolder[]) =>
+  writeAudit(tx, actor, {
+    eventId,
+    action,
+    subject: {
+      kind: "link",
+      id: holders.length === 1 ? (holders[0]?.id ?? "") : eventId,
+      title: holders.length === 1 ? (holders[0]?.person.name ?? "") : "",
+    },
+    after: { people: holders.length },
+  })
+
+/**
+ * Issues new links and revokes the old ones (e.g. after a lost slip). Requires the area people or notices. The returned
+ * paths are for showing once; use linkTokensFor for printing.
+ */
+export function issueLinks(
+  actor: Actor,
+  eventId: string,
+  participationIds: readonly string[],
+): Promise<Outcome<IssuedLink[], LinkRefusal>> {
+  return inTransaction(async (tx) => {
+    const holders = await lockLinkHolders(tx, actor, eventId, participationIds)
+    if (!holders.ok) return holders
+    const participationId = { in: holders.value.map((holder) => holder.id) }
+    await tx.personalLink.updateMany({ where: { participationId, revokedAt: null }, data: { revokedAt: clock.now() } })
+    const links = await makeLinks(tx, holders.value)
+    await record(tx, actor, eventId, "link.issue", holders.value)
+    return accept(links)
+  })
+}
+
+/** Issues one new link; see issueLinks. */
+export async function issueLink(
+  actor: Actor,
+  eventId: string,
+  participationId: string,
+): Promise<Outcome<IssuedLink, LinkRefusal>> {
+  const links = await issueLinks(actor, eventId, [participationId])
+  if (!links.ok) return links
+  const link = links.value[0]
+  return link ? accept(link) : refuse({ code: "no_such_person" })
+}
+
+/**
+ * The current links of these people, for slips and messages. Creates missing ones. Printing again gives the same links.
+ * Requires the area people or notices. Returned in the given order, one per person.
+ */
+export function linkTokensFor(
+  actor: Actor,
+  eventId: string,
+  participationIds: readonly string[],
+): Promise<Outcome<IssuedLink[], LinkRefusal>> {
+  return inTransaction(async (tx) => {
+    const holders = await lockLinkHolders(tx, actor, eventId, participationIds)
+    if (!holders.ok) return holders
+    const known = new Map(holders.value.map((holder) => [holder.id, printableLink(holder)]))
+    const without = holders.value.filter((holder) => !known.get(holder.id))
+    if (without.length > 0) {
+      for (const link of await makeLinks(tx, without)) known.set(link.participationId, link)
+      await record(tx, actor, eventId, "link.issue", without)
+    }
+    return accept([...new Set(participationIds)].flatMap((id) => known.get(id) ?? []))
+  })
+}
+
+/** Revokes all links of one person. Returns their number. */
+export function revokeLink(
+  actor: Actor,
+  eventId: string,
+  participationId: string,
+): Promise<Outcome<{ revoked: number }, LinkRefusal>> {
+  return inTransaction(async (tx) => {
+    const holders = await lockLinkHolders(tx, actor, eventId, [participationId])
+    if (!holders.ok) return holders
+    const { count } = await tx.personalLink.updateMany({
+      where: { participationId, revokedAt: null },
+      data: { revokedAt: clock.now() },
+    })
+    if (count > 0) await record(tx, actor, eventId, "link.revoke", holders.value)
+    return accept({ revoked: count })
+  })
+}

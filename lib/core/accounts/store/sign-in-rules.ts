@@ -1,0 +1,22 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction } from "@/lib/platform/db"
+import { maySetSignInRules } from "../policy"
+import { signInRulesOf } from "../queries/sign-in-rules"
+import type { SignInRules } from "../schema/sign-in-rules"
+
+/** Saves what the office asks of those who sign in. */
+export const updateSignInRules = (
+  actor: Actor,
+  ask: SignInRules,
+): Promise<Outcome<null, { readonly code: "not_allowed" }>> =>
+  inTransaction(async (tx): Promise<Outcome<null, { readonly code: "not_allowed" }>> => {
+    if (!maySetSignInRules(actor)) return refuse({ code: "not_allowed" })
+    const before = await signInRulesOf(tx)
+    const where = { id: "sign-in" }
+    await tx.officeSettings.upsert({ where, create: { ...where, settings: ask }, update: { settings: ask } })
+    const subject = { kind: "office", id: "sign-in", title: "" }
+    await writeAudit(tx, actor, { action: "office.sign_in_rules", subject, before, after: ask })
+    return accept(null)
+  })

@@ -1,0 +1,7 @@
+import type { Noun } from "@/lib/core/contracts/noun"
+import { auditTables } from "./tables"
+
+export const audit = {
+  name: "audit",
+  tables: auditTables,
+} satisfies Noun

@@ -1,0 +1,85 @@
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import { CHANNEL_KINDS, channelSettings } from "@/lib/kernel/channels"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { lookupAllowance } from "@/lib/platform/channels/members"
+import { clock } from "@/lib/platform/clock"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { mailIsSetUp, mailOfEnvironment } from "@/lib/platform/mail"
+import { unseal } from "@/lib/platform/sealed"
+import { offeredChannels, routeOf, shownProxy } from "./rules"
+import type { OpenChannels } from "./schema"
+import { channelOrder } from "./schema"
+export const SEALED_AS = "channel-settings"
+
+/** All channels with their secrets. `unreadable`: stored under another secret of the installation. Callers check permissions. */
+export async function storedChannels(tx: Tx = db()) {
+  const rows = await tx.channel.findMany()
+  return CHANNEL_KINDS.map((kind) => {
+    const {
+      sealed = "",
+      downSince = null,
+      lastError = "",
+      pausedUntil = null,
+    } = rows.find((row) => row.kind === kind) ?? {}
+    const text = sealed === "" ? "{}" : unseal(sealed, SEALED_AS)
+    return {
+      kind,
+      downSince,
+      lastError,
+      pausedUntil,
+      unreadable: text === null,
+      settings: channelSettings.parse(JSON.parse(text ?? "{}")),
+    }
+  })
+}
+
+/** The channels that are on. The mail server of the environment serves unless another is switched on. */
+export async function openChannels(tx: Tx = db()): Promise<OpenChannels> {
+  const open = new Map(
+    (await storedChannels(tx)).flatMap(({ kind, settings }) => (settings.on ? [[kind, settings] as const] : [])),
+  )
+  if (!open.has("mail") && mailIsSetUp()) open.set("mail", channelSettings.parse(mailOfEnvironment()))
+  return open
+}
+
+/** These people with the channels by which they are reached, in the order of the list, without those who have died. Callers check permissions. */
+export async function routedPeople(tx: Tx, eventId: string, ids: readonly string[]) {
+  const open = await openChannels(tx)
+  const rows = await tx.$queryRaw<
+    { id: string; name: string; email: string; phone: string; channels: string[] | null }[]
+  >`
+    SELECT place.id, name, email, phone, channels FROM "Participation" place JOIN "Person" person ON person.id = "personId"
+    LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids})
+      AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
+  return {
+    open,
+    people: rows.map(({ channels, ...person }) => ({
+      ...person,
+      route: routeOf(open, person, channels && channelOrder.parse(channels)),
+    })),
+  }
+}
+
+/** The channels for their page, without secrets. Null unless the actor administers the office. */
+export async function channelsFor(actor: Actor) {
+  if (!mayEditOffice(actor)) return null
+  const open = await openChannels()
+  const wecom = open.get("wecom")
+  const lookups = wecom && (await lookupAllowance(db(), wecom, clock.now()))
+  return (await storedChannels()).map(({ settings, ...channel }) => ({
+    ...channel,
+    works: open.has(channel.kind),
+    hasSecret: settings.secret !== "",
+    settings: { ...settings, secret: "", proxy: shownProxy(settings.proxy) },
+    lookups: channel.kind === "wecom" ? lookups : undefined,
+  }))
+}
+
+export type ShownChannel = NonNullable<Awaited<ReturnType<typeof channelsFor>>>[number]
+
+/** The channels that a delegate can choose from, and those by which they are told now. */
+export async function ownChannels({ eventId, participationId }: DelegateActor) {
+  const { open, people } = await routedPeople(db(), eventId, [participationId])
+  return { offered: offeredChannels(open), route: people[0]?.route ?? [] }
+}

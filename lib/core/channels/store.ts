@@ -1,0 +1,144 @@
+import type { z } from "zod"
+import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import type { ChannelKind, ChannelSettings, SendingChannel } from "@/lib/kernel/channels"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { storable } from "@/lib/kernel/storable"
+import { DEFAULT_ZONE, shortDay, timeOf } from "@/lib/kernel/zoned"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { readMailbox } from "@/lib/platform/channels/mailbox"
+import { isCertificates } from "@/lib/platform/channels/network"
+import { openChannel } from "@/lib/platform/channels/open"
+import type { Mail } from "@/lib/platform/channels/sender"
+import { clock } from "@/lib/platform/clock"
+import { db, inTransaction } from "@/lib/platform/db"
+import { reasonOf } from "@/lib/platform/log"
+import { messageIdFor } from "@/lib/platform/mail"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { seal } from "@/lib/platform/sealed"
+import { openChannels, routedPeople, SEALED_AS, storedChannels } from "./queries"
+import { faultyProxy, faultySetting, shownProxy } from "./rules"
+import type { chooseChannelsAsk, saveChannelAsk, testChannelAsk } from "./schema"
+
+const WORKS = { downSince: null, lastError: "", pausedUntil: null, unknownIds: [] }
+
+/** Saves a channel, encrypted, and ends its pause. A stored secret is not kept for another server, or another way to it. Refusals: not_allowed, channel_setting_wrong. */
+export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof saveChannelAsk>) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+    const before = (await storedChannels(tx)).find((channel) => channel.kind === kind)?.settings
+    const proxy = before && asked.proxy === shownProxy(before.proxy) ? before.proxy : asked.proxy
+    const sameWay = before?.url === asked.url && before.proxy === proxy && before.authority === asked.authority
+    const settings = { ...asked, proxy, secret: asked.secret || (sameWay ? before.secret : "") }
+    const field =
+      (asked.authority !== "" && !isCertificates(asked.authority) && "authority") ||
+      faultyProxy(proxy) ||
+      (settings.on && faultySetting(kind, settings))
+    if (field) return refuse({ code: "channel_setting_wrong", field })
+    const data = { sealed: seal(JSON.stringify(settings), SEALED_AS), ...WORKS }
+    await tx.channel.upsert({ where: { kind }, create: { ...data, kind }, update: data })
+    const address = URL.canParse(settings.url) ? new URL(settings.url).host : ""
+    await writeAudit(tx, actor, {
+      action: "channel.update",
+      subject: { kind: "channel", id: kind, title: kind },
+      after: { disabled: !settings.on, address },
+    })
+    return accept(null)
+  })
+
+/**
+ * Sends one message at once, or signs in to the mailbox. Success ends the channel's pause.
+ * Refusals: not_allowed, channel_off, channel_failed with the reason as `failureWords` takes it.
+ */
+export async function testChannel(
+  actor: Actor,
+  { kind, to, templateOf }: z.output<typeof testChannelAsk>,
+): Promise<Outcome<null>> {
+  if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+  const settings = (await openChannels()).get(kind)
+  if (!settings) return refuse({ code: "channel_off" })
+  await writeAudit(db(), actor, { action: "channel.send", subject: { kind: "channel", id: kind, title: kind } })
+  const fault =
+    kind === "mailbox"
+      ? await readMailbox(settings).then(() => null, reasonOf)
+      : await sendTest(kind, settings, { to, kind: templateOf }, actor.name)
+  if (fault !== null) return refuse({ code: "channel_failed", reason: fault })
+  await db().channel.updateMany({ where: { kind }, data: WORKS })
+  return accept(null)
+}
+
+/** Why it failed; null when it was sent. */
+async function sendTest(
+  kind: SendingChannel,
+  settings: ChannelSettings,
+  ask: Pick<Mail, "to" | "kind">,
+  name: string,
+): Promise<string | null> {
+  const t = wordsFor(DEFAULT_LOCALE, "channels")
+  const text = t("testText")
+  const now = clock.now()
+  const when = { date: shortDay(now, DEFAULT_ZONE, DEFAULT_LOCALE), time: timeOf(now, DEFAULT_ZONE) }
+  const transport = openChannel(kind, settings)
+  const result = await transport.send({
+    ...ask,
+    isTest: true,
+    text,
+    subject: text,
+    messageId: messageIdFor(newId(), kind === "mail" ? settings.sign : ""),
+    values: { name, event: text, title: text, detail: text, place: t("testPlace"), ...when },
+  })
+  transport.close()
+  return result.sent ? null : result.reason
+}
+
+/** Notes that a channel fails and is not asked before `pausedUntil`, or with null that it works. Returns since when it has failed. */
+export async function noteChannel(
+  kind: ChannelKind,
+  fault: string | null,
+  now: Date,
+  pausedUntil: Date | null = null,
+): Promise<Date> {
+  const [row] = await db().$queryRaw<{ downSince: Date | null }[]>`
+    INSERT INTO "Channel" AS old (kind, "downSince", "lastError", "pausedUntil")
+    VALUES (${kind}, ${fault === null ? null : now}, ${storable(fault ?? "").slice(0, 500)}, ${pausedUntil})
+    ON CONFLICT (kind) DO UPDATE SET "lastError" = excluded."lastError", "pausedUntil" = excluded."pausedUntil",
+      "downSince" = CASE WHEN excluded."downSince" IS NOT NULL THEN least(old."downSince", excluded."downSince") END RETURNING "downSince"`
+  return row?.downSince ?? now
+}
+
+/** Records by which channels people agree to be told: they themselves, or the office for them. Refuses no_such_person, and as `lockForDay`. */
+export function chooseChannels(
+  actor: Actor,
+  { eventId, participationIds, channels }: z.output<typeof chooseChannelsAsk>,
+) {
+  const ids = actor.kind === "delegate" ? [actor.participationId] : [...new Set(participationIds)]
+  return inEventAs(
+    actor.kind === "delegate" ? THE_PROGRAM : actor,
+    eventId,
+    (user, membership) => mayEditArea(user, membership, "notices"),
+    async (tx) => {
+      const { people } = await routedPeople(tx, eventId, ids)
+      if (people.length < ids.length) return refuse({ code: "no_such_person" })
+      await tx.channelChoice.deleteMany({ where: { participationId: { in: ids } } })
+      await tx.channelChoice.createMany({ data: ids.map((participationId) => ({ participationId, channels })) })
+      await writeAudits(
+        tx,
+        actor,
+        people.map(({ id, name, route }) => ({
+          eventId,
+          action: "channel.choose",
+          subject: { kind: "participation", id, title: name },
+          before: { channels: route },
+          after: { channels },
+        })),
+      )
+      return accept(null)
+    },
+  )
+}

@@ -1,0 +1,74 @@
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+
+/** The rows of the retention table (保管期限表), in the order of the catalogue. lib/workflows/archive says how long each is kept. */
+export const PAPER_KINDS = [
+  "notice",
+  "list",
+  "agenda",
+  /** Reports, speeches and the other papers that a meeting deliberates on. */
+  "report",
+  /** Results of votes and elections, and resolutions. */
+  "result",
+  /** 记录 and 纪要 of plenaries, the presidium and committees. */
+  "minutes",
+  /** 简报. */
+  "bulletin",
+  /** Motions and suggestions, with their replies. */
+  "suggestion",
+  /** 履职 records, and who attended. */
+  "attendance",
+  /** Records of a delegation's or a group's discussion. */
+  "groupRecord",
+  /** Working papers of an election. */
+  "election",
+  /** The secretariat's plans: handbook, seats, tasks, scripts, duty. */
+  "preparation",
+  /** Beds, meals, buses and costs. */
+  "logistics",
+  /** What was not passed or issued. */
+  "draft",
+] as const
+export type PaperKind = (typeof PAPER_KINDS)[number]
+
+/** The event is a session, a small meeting or a visit, which the actor runs. Files are made in the office's language, and the page asks in the reader's. */
+export type ArchiveAsk = EventAccess & { readonly actor: UserActor; readonly now: Date; readonly locale: Locale }
+
+type ArchiveFile = { readonly bytes: Buffer; readonly fileName: string }
+
+/** One item (件) of the catalogue. */
+export type ArchivePaper = {
+  /** Unique among the noun's papers of this event, and the same each time: the item keeps its archive number by it. */
+  readonly key: string
+  readonly kind: PaperKind
+  /** 题名. */
+  readonly title: string
+  /** 文号. */
+  readonly number?: string
+  /** 责任者; by default the office. */
+  readonly author?: string
+  /** An ISO day; by default the last day of the event. */
+  readonly day?: string
+  /**
+   * Usually the noun's own print, such as `() => printVoting(actor, ask, { now, locale })`. What Typst renders during this call
+   * is PDF/A; any other file is kept as it is. A refusal is named among what is missing. Null: only the catalogue lists the item,
+   * and `note` says where it is kept.
+   */
+  readonly file: (() => Promise<Outcome<ArchiveFile>>) | null
+  /** 密级, or 内部. */
+  readonly secrecy?: string
+  /** 备注. */
+  readonly note?: string
+}
+
+/** A paper that should be there and is not, such as minutes that were never issued. `href` leads to where that is settled. */
+export type ArchiveGap = { readonly sentence: string; readonly href: string }
+
+export type ArchivePart = { readonly papers: readonly ArchivePaper[]; readonly missing: readonly ArchiveGap[] }
+
+export type NounArchive = {
+  /** The archive's page asks this on every visit, so it makes no file itself. `facts` are those of all nouns, as the checks read them. */
+  archivePart(ask: ArchiveAsk, facts: object): ArchivePart | Promise<ArchivePart>
+}

@@ -1,0 +1,138 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Interval } from "@/lib/kernel/interval"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { Worded } from "@/lib/kernel/worded"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Tx } from "@/lib/platform/db"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { PresenceScope } from "@/lib/core/presence/rules/scope"
+
+/** A person as a change names them. */
+export type Named = { readonly id: string; readonly name: string }
+
+/** The people and meetings of an event, before or after a change. */
+export type EventState = {
+  readonly participants: readonly Participant[]
+  readonly meetings: readonly MeetingPlan[]
+  readonly presence: Presence
+}
+
+/** When a role is needed: at a meeting, at an instant, or (null) throughout the event. */
+export type Occasion = Pick<MeetingPlan, "id" | "from"> | Date | null
+
+/** Somebody does not come. */
+export type Absence = {
+  readonly person: Participant
+  readonly scope: PresenceScope
+  readonly substitute: Participant | null
+  /** Whether this absence keeps the person away then. */
+  readonly covers: (occasion: Occasion) => boolean
+  /** Everybody else who is not away then: the substitute first, then the others by rank. */
+  readonly others: (occasion: Occasion) => Participant[]
+}
+
+/** Somebody is called otherwise. Both have the same id. */
+export type Renaming = { readonly from: Named; readonly to: Named }
+
+/** How many name cards of a meeting have to be moved, made or taken away. `startsAt`: ISO instant. */
+export type CardsToMove = { readonly meetingId: string; readonly startsAt: string | null; readonly cards: number }
+
+/** 临时变动 as the nouns see it. Nothing of it has been written yet. */
+export type Change = {
+  readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "seat" | "time" | "hall"
+  readonly event: EventHead
+  readonly now: Date
+  /** The person, seat, meeting or room that it is about. */
+  readonly subject: Named
+  readonly before: EventState
+  /** Somebody who is put on the list with the change has a provisional id here: see `Applying.idOf`. */
+  readonly after: EventState
+  /** The meetings to come that it touches, as they will be. */
+  readonly meetings: readonly MeetingPlan[]
+  /** Those of them that go to another time or room. */
+  readonly moved: readonly MeetingPlan[]
+  readonly absence: Absence | null
+  readonly renaming: Renaming | null
+  readonly lostRoom: { readonly roomId: string; readonly slot: Interval } | null
+  /** Empty for the answers that come before the seats. */
+  readonly cards: readonly CardsToMove[]
+  /** What the user chose in the noun's line with this key. Undefined: what the noun proposes. */
+  readonly chosen: (key: string) => string | undefined
+}
+
+/** One sentence of an answer. */
+export type AnswerLine = {
+  /** Unique within the noun, and the same whenever the same thing is asked. */
+  readonly key: string
+  readonly words: Worded
+  /** warning: worth a look. open: somebody has to settle it; it is settled once the noun answers without this line. */
+  readonly tone?: "warning" | "open"
+  /** The line has a tick box. `chosen` gives "" for one that the user has cleared. */
+  readonly ticked?: boolean
+  readonly choice?: {
+    readonly label: Worded
+    readonly value: string
+    readonly options: readonly { readonly value: string; readonly label: Worded }[]
+  }
+}
+
+/** What one person is told when the change is published. All that is told to one person goes into one notice. */
+export type Told = {
+  readonly id: string
+  readonly words: Worded
+  /** Of several lines about the same thing, a person's page shows only the latest. */
+  readonly about?: string
+}
+
+/** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */
+export type Writing = { readonly tx: Tx; readonly actor: UserActor; readonly event: EventHead; readonly now: Date }
+
+export type Applying = Writing & {
+  /** The stored id of a person in `Change.after`. */
+  readonly idOf: (id: string) => string
+}
+
+type Undoing = Writing & {
+  readonly subject: Named
+  /** From the new name to the old one. */
+  readonly renaming: Renaming | null
+  readonly cards: readonly CardsToMove[]
+  /** Whether the change has been published. */
+  readonly published: boolean
+}
+
+/** What a noun shows and whom it tells, of a change or of its undo. */
+export type Said = { readonly lines: readonly AnswerLine[]; readonly told?: readonly Told[] }
+
+export type Answer = Said & {
+  /** Meetings that get another chair or speaker, as they will be. Only from an answer that comes before the seats. */
+  readonly recast?: readonly MeetingPlan[]
+  /**
+   * Does what the lines say, and tells nobody. The value is kept as JSON for `undo` and `progress`, which have to read it in
+   * every later version.
+   */
+  readonly apply?: (applying: Applying) => Promise<Outcome<unknown>>
+}
+
+/** Work that a change has left for somebody. */
+type FollowUp = { readonly key: string; readonly words: Worded; readonly done: boolean; readonly by?: string }
+
+/** One way in which a noun answers late changes. */
+export type Responder = {
+  /** The heading of its lines. Lines with the same heading stand together. */
+  readonly title: () => Worded
+  /** The page of the event on which its open lines are settled, such as "tasks". */
+  readonly page?: string
+  /** The seats depend on it, so it is asked and applied before them. */
+  readonly beforeSeats?: boolean
+  /** Writes nothing. No lines: the change touches nothing here. */
+  readonly answer: (change: Change, tx: Tx) => Promise<Answer>
+  /** Runs while the rest of the change still stands. Its own `kept` is for `progress`. */
+  readonly undo?: (undoing: Undoing, kept: unknown) => Promise<Outcome<Said & { readonly kept?: unknown }>>
+  readonly progress?: (kept: unknown, tx: Tx) => Promise<FollowUp[]>
+}
+
+/** A noun's responders. Records of changes store their keys, so these are never renamed. */
+export type OnChange = Readonly<Record<string, Responder>>

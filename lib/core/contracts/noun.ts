@@ -1,0 +1,37 @@
+import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
+import type { Tables } from "@/lib/kernel/tables/table"
+import type { Facts } from "./facts"
+
+/** Work that every server process repeats. A failure is logged as `<name>_failed`, and the next round tries again. */
+export type Job = {
+  readonly name: string
+  readonly everySeconds: number
+  readonly run: (now: Date) => Promise<unknown>
+}
+
+/** The answers to one question, by the name of the noun that gives each, in the order of list.ts. */
+export type ByNoun<Answer> = Readonly<Record<string, Answer>>
+
+/**
+ * What a noun declares without a database. What needs one stands in the lists of answers/, one list for each question, so that a page
+ * or a command carries only the answers that it asks for.
+ */
+export type Noun = {
+  /** Its folder in lib/, and in tests/. Its messages are the file of the same name in camel case. */
+  readonly name: string
+
+  /** Its tables. The event file, erasure, anonymising and next year's copy are derived from them (lib/kernel/tables/). */
+  readonly tables?: Tables
+
+  /** What it adds to the stream of findings. */
+  readonly checks?: readonly CheckSet<never>[]
+
+  /** What its checks, and those of later nouns, read of an event. */
+  readonly facts?: Facts
+
+  /** Where its checks stand in the settings, and among findings of equal gravity and time. Without it they come last. */
+  readonly checkOrder?: number
+
+  /** The pages on which findings are mended, where the name of one is not simply its path. */
+  readonly mendPages?: MendPages
+}

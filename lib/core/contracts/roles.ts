@@ -1,0 +1,201 @@
+import { z } from "zod"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Tx } from "@/lib/platform/db"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import type { Absence, Answer, AnswerLine, Change, Named, Renaming, Responder, Told, Writing } from "./change"
+import { wordsOf } from "./words"
+
+/** Something that the absent person holds and somebody else can take over. */
+export type Role = {
+  /** Tells `pass` which role it is. */
+  readonly key: string
+  /** As the office calls it: "第一次全体会议主持人". */
+  readonly name: Worded
+  /** Who may take it over, the most suitable first. The first is proposed; a substitute among them goes before all. */
+  readonly successors: readonly Participant[]
+  /**
+   * Without a successor the role stays with the absent person, as an open line, unless it can be empty. "usual": nobody but a
+   * substitute is proposed for it, as for a helper.
+   */
+  readonly empty?: "allowed" | "usual"
+  /** JSON that the way back needs beyond the two people. */
+  readonly memo?: unknown
+}
+
+/** A role changes hands. Null: nobody. `back`: the change is being undone. */
+export type Passing = {
+  readonly key: string
+  readonly from: Named | null
+  readonly to: Named | null
+  readonly back: boolean
+  readonly memo: unknown
+}
+
+type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> & {
+  /** The roles that the person holds during their absence. */
+  readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
+  /** Writes one passing with its audit row, and tells nobody. False: `from` does not hold the role, so it stays as it is. */
+  readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
+  /** The noun stores the holder's name, so a new name is passed on like a role: from the person to the person. */
+  readonly byName?: boolean
+  /** The meetings as they will be, for roles that are part of them. */
+  readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
+}
+
+const person = z.object({ id: z.string(), name: z.string() })
+/** As records of changes store it: only add to it, with defaults. */
+const keptPassings = z.array(
+  z.object({
+    key: z.string(),
+    name: z.record(z.string(), z.string()),
+    from: person,
+    to: person.nullable(),
+    memo: z.unknown().optional(),
+  }),
+)
+
+/** As many successors as a list offers. */
+const OFFERED = 40
+const say = wordsOf("lateChange")
+const named = ({ id, name }: Named): Named => ({ id, name })
+
+/** These people, with those of the given ids first, in that order. */
+export function preferring(people: readonly Participant[], ids: readonly (string | null | undefined)[]): Participant[] {
+  const first = ids.flatMap((id) => people.find((other) => other.id === id) ?? [])
+  return [...new Set([...first, ...people])]
+}
+
+/** The staff who are there, those of the absent person's work group first. */
+export function staffAmong(people: readonly Participant[], { groupId }: Participant): Participant[] {
+  const staff = people.filter(({ category }) => category === "STAFF")
+  return [...new Set([...staff.filter((other) => other.groupId === groupId), ...staff])]
+}
+
+/** Who takes a role over: whom the user chose, or else who is proposed. */
+export function successorOf({ absence, chosen }: Change, { key, successors, empty }: Role): Participant | null {
+  const wanted = chosen(key)
+  if (wanted === "") return null
+  const among = (id: string | undefined) => successors.find((other) => other.id === id)
+  return among(wanted) ?? among(absence?.substitute?.id) ?? (empty === "usual" ? null : (successors[0] ?? null))
+}
+
+/** The line and the notices of a role that changes hands. */
+function saidOf(key: string, name: Worded, from: Named | null, to: Named | null): { line: AnswerLine; told: Told[] } {
+  const words = (sentence: "passes" | "vacated" | "returns" | "lost" | "gained"): Worded =>
+    say((t, locale) =>
+      t(`role.${sentence}`, { role: textIn(name, locale), from: from?.name ?? "", to: to?.name ?? "" }),
+    )
+  return {
+    line: { key, words: words(from ? (to ? "passes" : "vacated") : "returns") },
+    told: [
+      ...(from ? [{ id: from.id, words: words("lost"), about: key }] : []),
+      ...(to ? [{ id: to.id, words: words("gained"), about: key }] : []),
+    ],
+  }
+}
+
+function choiceOf({ name, successors, empty }: Role, to: Participant | null): AnswerLine["choice"] {
+  const offered = new Set([...(to ? [to] : []), ...successors.slice(0, OFFERED)])
+  const options = [...offered].map(({ id, name: own, unit, post, groupShortName }) => ({
+    value: id,
+    label: inEveryLanguage(() => [own, unit || groupShortName, post].filter(Boolean).join(" ")),
+  }))
+  const nobody = { value: "", label: say((t) => t(empty ? "role.nobody" : "role.later")) }
+  return { label: name, value: to?.id ?? "", options: [...options, nobody] }
+}
+
+function proposalOf(change: Change, from: Named, role: Role) {
+  const { key, name, empty, memo } = role
+  const to = successorOf(change, role)
+  const choice = choiceOf(role, to)
+  if (!to && !empty) {
+    const words = say((t, locale) => t("role.open", { role: textIn(name, locale), from: from.name }))
+    return { line: { key, words, tone: "open" as const, choice }, told: [], passings: [] }
+  }
+  const { line, told } = saidOf(key, name, from, to)
+  const tone = !to && empty === "allowed" ? ("warning" as const) : undefined
+  return {
+    line: { ...line, tone, choice },
+    told,
+    passings: [{ key, name, from, to: to && named(to), memo, back: false }],
+  }
+}
+
+async function rename({ pass }: Roles, writing: Writing, keys: readonly string[], renaming: Renaming) {
+  for (const key of keys) {
+    const passed = await pass(writing, { ...renaming, key, back: false, memo: undefined })
+    if (!passed.ok) return passed
+  }
+  return accept(keys)
+}
+
+/** Neither lines nor what is kept hold the old name, so that erasing the person leaves none behind. */
+async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Answer> {
+  const { renaming, before } = change
+  const holder = before.participants.find(({ id }) => id === renaming?.from.id)
+  if (!renaming || !holder) return { lines: [] }
+  const always = { person: holder, scope: WHOLE_EVENT, substitute: null, covers: () => true, others: () => [] }
+  const ownRoles = await roles.held(always, change, tx)
+  const keys = ownRoles.map(({ key }) => key)
+  return {
+    lines: ownRoles.map(({ key, name }) => ({
+      key,
+      words: say((t, locale) => t("role.renamed", { role: textIn(name, locale), to: renaming.to.name })),
+    })),
+    recast: roles.recast?.(
+      change,
+      ownRoles.map(({ key }) => ({ ...renaming, key, back: false, memo: undefined })),
+    ),
+    apply: (applying) => rename(roles, applying, keys, renaming),
+  }
+}
+
+/**
+ * The answer to leave for roles that pass to a successor: a line with a choice for each, notices to whoever gains or loses one,
+ * and the way back. A role that has changed hands again since is left alone by the undo, which says so.
+ */
+export const passingRoles = (roles: Roles): Responder => ({
+  ...pick(roles, ["title", "page", "beforeSeats"]),
+  async answer(change, tx) {
+    const { held, pass, recast, byName } = roles
+    const { absence } = change
+    if (!absence) return byName ? renamingAnswer(roles, change, tx) : { lines: [] }
+    const proposals = (await held(absence, change, tx)).map((role) => proposalOf(change, named(absence.person), role))
+    const passings = proposals.flatMap((proposal) => proposal.passings)
+    return {
+      lines: proposals.map(({ line }) => line),
+      told: proposals.flatMap(({ told }) => told),
+      recast: recast?.(change, passings),
+      async apply(applying) {
+        const stored = passings.map(({ to, ...rest }) => ({ ...rest, to: to && { ...to, id: applying.idOf(to.id) } }))
+        for (const passing of stored) {
+          const passed = await pass(applying, passing)
+          if (!passed.ok) return passed
+        }
+        return accept(keptPassings.parse(stored))
+      },
+    }
+  },
+  async undo(undoing, kept) {
+    const { pass } = roles
+    if (undoing.renaming) {
+      const renamed = await rename(roles, undoing, z.array(z.string()).parse(kept), undoing.renaming)
+      return renamed.ok ? accept({ lines: [] }) : renamed
+    }
+    const lines: AnswerLine[] = []
+    const notices: Told[] = []
+    for (const { key, name, from, to, memo } of keptPassings.parse(kept).reverse()) {
+      const listed = await undoing.tx.participation.count({ where: { id: from.id } })
+      const passed = listed ? await pass(undoing, { key, from: to, to: from, back: true, memo }) : accept(false)
+      if (!passed.ok) return passed
+      const passage = saidOf(key, name, to, from)
+      const stays = say((t, locale) => t("role.stays", { role: textIn(name, locale) }))
+      lines.unshift(passed.value ? passage.line : { key, words: stays, tone: "warning" })
+      if (passed.value) notices.unshift(...passage.told)
+    }
+    return accept({ lines, told: notices })
+  },
+})

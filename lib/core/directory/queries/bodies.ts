@@ -1,0 +1,62 @@
+import { z } from "zod"
+import type { Body, Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { keptBodies } from "@/lib/core/people/queries/joinable"
+import { db, type Tx } from "@/lib/platform/db"
+import { BODY_KINDS, type BodyHead, type BodyMemberRow, bodySettings } from "../schema/body"
+
+export const bodyHeadOf = ({ id, name, kind, term, settings, archivedAt }: Body): BodyHead => ({
+  id,
+  name,
+  kind: z.enum(BODY_KINDS).parse(kind),
+  term,
+  settings: bodySettings.parse(settings),
+  archived: archivedAt !== null,
+})
+
+/** The bodies that the actor may use and keep, by kind and then oldest first. Archived ones only when asked for. */
+export async function bodiesOf(actor: Actor, tx: Tx = db(), withArchived = false): Promise<BodyHead[]> {
+  const rows = await tx.body.findMany({
+    where: { ...keptBodies(actor), ...(withArchived ? {} : { archivedAt: null }) },
+    orderBy: { id: "asc" },
+  })
+  return rows.map(bodyHeadOf).sort((a, b) => BODY_KINDS.indexOf(a.kind) - BODY_KINDS.indexOf(b.kind))
+}
+
+/** Null when there is no such body, or the actor does not keep it. */
+export async function bodyFor(actor: Actor, bodyId: string, tx: Tx = db()): Promise<BodyHead | null> {
+  const row = await tx.body.findFirst({ where: { id: bodyId, ...keptBodies(actor) } })
+  return row && bodyHeadOf(row)
+}
+
+/** A filter for the memberships that hold on an ISO day. */
+export const holdsOn = (day: string): Prisma.BodyMemberWhereInput => ({
+  fromDay: { lte: day },
+  OR: [{ untilDay: null }, { untilDay: { gte: day } }],
+  NOT: { person: { death: { day: { lte: day } } } },
+})
+
+/** Memberships by rank, and then in the order in which they were entered. Callers check the right. */
+export async function memberRows(
+  tx: Tx,
+  where: Prisma.BodyMemberWhereInput,
+  page: { skip?: number; take?: number } = {},
+): Promise<BodyMemberRow[]> {
+  const rows = await tx.bodyMember.findMany({
+    where,
+    include: { person: { select: { name: true, unit: true, post: true } } },
+    orderBy: [{ rank: { sort: "asc", nulls: "last" } }, { id: "asc" }],
+    ...page,
+  })
+  return rows.map(({ person, bodyId: _, ...member }) => ({ ...member, ...person }))
+}
+
+/** The members of a body on an ISO day, by rank. None for a body that the actor does not keep. */
+export const membersOn = (actor: Actor, bodyId: string, day: string, tx: Tx = db()): Promise<BodyMemberRow[]> =>
+  memberRows(tx, { bodyId, body: keptBodies(actor), ...holdsOn(day) })
+
+/** The body whose meeting an event is; its rules hold there whoever keeps it. Callers check that the reader sees the event. */
+export async function bodyOfEvent(eventId: string, tx: Tx = db()): Promise<BodyHead | null> {
+  const row = await tx.body.findFirst({ where: { events: { some: { id: eventId } } } })
+  return row && bodyHeadOf(row)
+}

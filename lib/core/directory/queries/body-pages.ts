@@ -1,0 +1,92 @@
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { KEEPER_ROLES } from "@/lib/core/people/schema"
+import { db } from "@/lib/platform/db"
+import { mayOpenDirectory, mayRunDirectory } from "../policy"
+import { pageOf } from "../rules/paging"
+import type { DirectoryView, Paged } from "../schema/asks"
+import type { BodyHead, BodyMemberRow } from "../schema/body"
+import { bodiesOf, bodyFor, holdsOn, memberRows } from "./bodies"
+import { foundBy } from "./people"
+import { officeDay } from "./today"
+
+type BodyLine = BodyHead & { members: number; meetings: number }
+
+/** The actor's bodies, archived ones last, with today's members and the meetings that the actor sees. Null without a directory. */
+export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | null> {
+  if (!mayOpenDirectory(actor)) return null
+  const bodies = await bodiesOf(actor, db(), true)
+  const bodyId = { in: bodies.map(({ id }) => id) }
+  const [members, meetings] = await Promise.all([
+    db().bodyMember.groupBy({ by: ["bodyId"], where: { bodyId, ...holdsOn(await officeDay(now)) }, _count: true }),
+    db().event.groupBy({ by: ["bodyId"], where: { bodyId, ...visibleEvents(actor) }, _count: true }),
+  ])
+  return bodies
+    .map((body) => ({
+      ...body,
+      members: members.find((row) => row.bodyId === body.id)?._count ?? 0,
+      meetings: meetings.find((row) => row.bodyId === body.id)?._count ?? 0,
+    }))
+    .sort((a, b) => Number(a.archived) - Number(b.archived))
+}
+
+/** `rows`: those who are members or will be, or with `former` those who have left. Null when the actor does not keep the body. */
+export async function membersPage(
+  actor: Actor,
+  bodyId: string,
+  view: DirectoryView,
+  now: Date,
+): Promise<(Paged<BodyMemberRow> & { body: BodyHead; today: string; isEmpty: boolean }) | null> {
+  const body = await bodyFor(actor, bodyId)
+  if (!body) return null
+  const today = await officeDay(now)
+  const time = view.former ? { untilDay: { lt: today } } : { OR: holdsOn(today).OR }
+  const where = { bodyId, ...time, person: await foundBy(view.q) }
+  const { skip, take, ...paging } = pageOf(await db().bodyMember.count({ where }), view.page)
+  const isEmpty = (await db().bodyMember.findFirst({ where: { bodyId }, select: { id: true } })) === null
+  return { ...paging, body, today, isEmpty, rows: await memberRows(db(), where, { skip, take }) }
+}
+
+export type KeeperChoice = { id: string; name: string; ticked: boolean }
+
+/**
+ * The accounts that can keep a body, for those who choose them. Ticked are its keepers. For a new body these are the clerks who
+ * edit people in the actor's events, and in an office with one organiser at most also that organiser and clerks without an event.
+ */
+export async function keeperChoices(actor: Actor, bodyId: string | null): Promise<KeeperChoice[]> {
+  if (!mayRunDirectory(actor)) return []
+  const users = await db().user.findMany({
+    where: { role: { in: [...KEEPER_ROLES] }, disabledAt: null },
+    select: {
+      id: true,
+      displayName: true,
+      role: true,
+      keptBodies: { where: { bodyId: bodyId ?? "" }, select: { bodyId: true } },
+      memberships: { select: { eventId: true }, take: 1 },
+    },
+    orderBy: { id: "asc" },
+  })
+  const editing = await db().eventMember.groupBy({
+    by: ["userId"],
+    where: { areas: { has: "people" }, event: visibleEvents(actor) },
+  })
+  const isSingleOffice = users.filter(({ role }) => role === "ORGANISER").length <= 1
+  return users
+    .filter(({ id }) => id !== actorId(actor))
+    .map(({ id, displayName, role, keptBodies, memberships }) => {
+      const colleague = role === "CLERK" && editing.some(({ userId }) => userId === id)
+      const usual = colleague || (isSingleOffice && (role === "ORGANISER" || memberships.length === 0))
+      return { id, name: displayName, ticked: bodyId === null ? usual : keptBodies.length > 0 }
+    })
+}
+
+/** The accounts that can be named as a body's checker, for those who set it up. */
+export async function checkerChoices(actor: Actor): Promise<{ id: string; name: string }[]> {
+  if (!mayRunDirectory(actor)) return []
+  const users = await db().user.findMany({
+    where: { role: { in: ["CHECKER", "ORGANISER", "ADMINISTRATOR"] }, disabledAt: null },
+    select: { id: true, displayName: true },
+    orderBy: { id: "asc" },
+  })
+  return users.map(({ id, displayName }) => ({ id, name: displayName }))
+}

@@ -1,0 +1,107 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Person } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { personData } from "@/lib/core/people/store/person-data"
+import { db, type Tx } from "@/lib/platform/db"
+import { mayOpenDirectory, mayRunDirectory } from "../policy"
+import { pageOf } from "../rules/paging"
+import { mergeRecord } from "../schema/merge"
+
+/** Null when there is no such person, or the actor may not see them. */
+export async function personFor(actor: Actor, personId: string, tx: Tx = db()): Promise<Person | null> {
+  if (!mayOpenDirectory(actor)) return null
+  return tx.person.findFirst({ where: { id: personId, AND: await joinablePersons(tx, actor) } })
+}
+
+/** Whether the actor runs every event and keeps every body of these persons, and so may answer for their whole records. */
+export async function answersFor(actor: Actor, personIds: readonly string[], tx: Tx = db()): Promise<boolean> {
+  if (!mayRunDirectory(actor)) return false
+  if (maySeePersonalData(actor, null)) return true
+  const personId = { in: [...personIds] }
+  const events = await tx.participation.count({
+    where: { personId, event: { NOT: visibleEvents(actor), kind: { not: "office" } } },
+  })
+  const bodies = await tx.bodyMember.count({ where: { personId, body: { NOT: keptBodies(actor) } } })
+  return events + bodies === 0
+}
+
+/**
+ * Of these persons, those whose details the actor may not change in the directory: the actor neither keeps a body nor edits an
+ * event of theirs, or another event that uses them is closed to the actor.
+ */
+export async function readOnlyPersons(
+  tx: Tx,
+  actor: Actor,
+  personIds: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const kept = await keptElsewhere(tx, actor, "", personIds)
+  if (actor.kind !== "user" || mayRunDirectory(actor)) return kept
+  const editing = { members: { some: { userId: actor.id, areas: { has: "people" } } } }
+  const others = await tx.person.findMany({
+    where: {
+      id: { in: [...personIds] },
+      memberships: { none: { body: keptBodies(actor) } },
+      participations: { none: { event: editing } },
+    },
+    select: { id: true },
+  })
+  return new Set([...kept, ...others.map(({ id }) => id)])
+}
+
+/** The events of a person that the actor may see, latest first. */
+async function eventsPage(actor: Actor, personId: string, page: number) {
+  const where = { personId, event: { ...visibleEvents(actor), kind: { not: "office" } } }
+  const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
+  const rows = await db().participation.findMany({
+    where,
+    select: {
+      id: true,
+      category: true,
+      duty: true,
+      group: { select: { name: true } },
+      event: { select: { id: true, title: true, startsOn: true } },
+    },
+    orderBy: [{ event: { startsOn: "desc" } }, { id: "desc" }],
+    skip,
+    take,
+  })
+  return { ...paging, rows }
+}
+
+/** A person across events and bodies, as far as the actor may see those. Null as for `personFor`. */
+export async function personPage(actor: Actor, personId: string, page: number) {
+  const person = await personFor(actor, personId)
+  if (!person) return null
+  const [events, memberships, namesakes, readOnly, whole] = await Promise.all([
+    eventsPage(actor, personId, page),
+    db().bodyMember.findMany({
+      where: { personId, body: keptBodies(actor) },
+      include: { body: { select: { name: true } } },
+      orderBy: [{ fromDay: "desc" }, { id: "desc" }],
+    }),
+    personsNamed(db(), actor, [person.name]),
+    readOnlyPersons(db(), actor, [personId]),
+    answersFor(actor, [personId]),
+  ])
+  const merges = whole ? await db().personMerge.findMany({ where: { keptId: personId }, orderBy: { id: "desc" } }) : []
+  return {
+    personId,
+    details: personData(person),
+    diedOn: (await db().death.findUnique({ where: { personId } }))?.day ?? null,
+    mayEdit: !readOnly.has(personId),
+    mayMerge: whole,
+    events,
+    memberships,
+    namesakes: namesakes
+      .filter(({ id }) => id !== personId)
+      .map(({ id, name, unit, post }) => ({ personId: id, name, unit, post })),
+    merges: merges.map(({ id, record, byName, at }) => {
+      const { name, unit, post } = mergeRecord.parse(record).person
+      return { id, name, unit, post, byName, at }
+    }),
+  }
+}
+export type PersonPage = NonNullable<Awaited<ReturnType<typeof personPage>>>

@@ -1,0 +1,28 @@
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { bodiesOf } from "./bodies"
+import { findPersons } from "./people"
+
+export const order = 45
+const MOST = 5
+
+/** The actor's bodies, and people of the directory. Those on the list of the open event are found there. */
+export async function search({ actor, event, query, locale, best }: SearchQuestion): Promise<SearchHit[]> {
+  const t = wordsFor(locale, "directory")
+  const [found, bodies] = await Promise.all([findPersons(actor, query, MOST), bodiesOf(actor)])
+  const listed = await db().participation.findMany({
+    where: { eventId: event?.id ?? "", personId: { in: found.map(({ personId }) => personId) } },
+    select: { personId: true },
+  })
+  const people = found.filter(({ personId }) => !listed.some((place) => place.personId === personId))
+  return [
+    ...people.map(({ personId, name, unit }) => {
+      const aside = [t("title"), unit].filter(Boolean).join(" · ")
+      return { kind: "contact", key: personId, text: name, aside, href: `/directory/people/${personId}` }
+    }),
+    ...best(bodies, ({ name }) => name).map(({ id, name, kind }) => {
+      return { kind: "body", key: id, text: name, aside: t(`kinds.${kind}`), href: `/directory/bodies/${id}` }
+    }),
+  ]
+}

@@ -1,0 +1,160 @@
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
+import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { eventsAllowing } from "@/lib/core/events/queries/access"
+import { servingOffice } from "@/lib/core/events/queries/office"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { Prisma, StandingLink } from "@/lib/generated/prisma/client"
+import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { db, type Tx } from "@/lib/platform/db"
+import { derivedKey } from "@/lib/platform/secret"
+import { mayRunDirectory } from "../policy"
+import type { LinkHolder } from "../schema/asks"
+
+export const standingToken = (linkId: string): string => linkToken(linkId, derivedKey("standing-link"))
+
+/** Null when the link was made with an earlier secret: it still works, but cannot be shown again. */
+function pathOf({ id, tokenHash }: StandingLink): string | null {
+  const token = standingToken(id)
+  return linkTokenHash(token) === tokenHash ? `/s/${token}` : null
+}
+
+/** A filter for the valid links of a person or a unit. */
+export const linksOf = (holder: LinkHolder): Prisma.StandingLinkWhereInput => ({
+  revokedAt: null,
+  ...("personId" in holder ? { personId: holder.personId } : { unit: { name: holder.unit } }),
+})
+
+/**
+ * The events to which the links of this account lead; null = all. Whoever made a link knows its address, so it opens no page that
+ * they could not open by the event's own link. It leads to the office's duty while its maker keeps that and sees the person.
+ */
+async function reachOf({ createdById, personId }: StandingLink, tx: Tx): Promise<string[] | null> {
+  if (createdById === actorId(THE_PROGRAM)) return null
+  const user = await tx.user.findUnique({ where: { id: createdById }, select: { displayName: true, role: true } })
+  if (!user) return []
+  const issuer: Actor = { kind: "user", id: createdById, name: user.displayName, role: user.role }
+  if (mayIssueLinks(issuer, null)) return null
+  const events = await eventsAllowing(issuer, mayIssueLinks, tx)
+  if (!personId || !mayRunDirectory(issuer)) return events
+  const inOffice = { eventId: OFFICE_ID, personId }
+  const keepsDuty =
+    (await tx.participation.count({ where: inOffice })) > 0 &&
+    (await tx.person.count({ where: { id: personId, AND: await joinablePersons(tx, issuer) } })) > 0
+  return keepsDuty ? [...events, OFFICE_ID] : events
+}
+
+/** Whether the actor may know the address: its maker, and those who may issue links in every event. */
+export const mayKnowAddress = (actor: Actor, { createdById }: StandingLink): boolean =>
+  createdById === actorId(actor) || mayIssueLinks(actor, null)
+
+export type StandingLinkLine = { id: string; path: string | null; createdByName: string; createdAt: Date }
+
+/** The valid links of a holder: one, or two after a merge. Callers check that the actor sees the holder. */
+export async function standingLinksFor(actor: Actor, holder: LinkHolder): Promise<StandingLinkLine[]> {
+  const links = await db().standingLink.findMany({ where: linksOf(holder), orderBy: { createdAt: "asc" } })
+  const makers = await db().user.findMany({
+    where: { id: { in: links.map(({ createdById }) => createdById) } },
+    select: { id: true, displayName: true },
+  })
+  return links.map((link) => ({
+    id: link.id,
+    path: mayKnowAddress(actor, link) ? pathOf(link) : null,
+    createdByName: makers.find(({ id }) => id === link.createdById)?.displayName ?? "",
+    createdAt: link.createdAt,
+  }))
+}
+
+/** For messages that leave now: the standing link of each of these participants who has one that leads to their event. */
+export async function standingPathsOf(participationIds: readonly string[]): Promise<Map<string, string>> {
+  const paths = new Map<string, string>()
+  if (participationIds.length === 0) return paths
+  const valid = { revokedAt: null }
+  const places = await db().participation.findMany({
+    where: { id: { in: [...participationIds] }, person: { standingLinks: { some: valid } } },
+    select: {
+      id: true,
+      eventId: true,
+      person: { select: { standingLinks: { where: valid, orderBy: { createdAt: "asc" } } } },
+    },
+  })
+  for (const { id, eventId, person } of places)
+    for (const link of person.standingLinks) {
+      const path = pathOf(link)
+      if (path && ((await reachOf(link, db()))?.includes(eventId) ?? true)) paths.set(id, path)
+    }
+  return paths
+}
+
+export type OpenedLink = {
+  id: string
+  createdAt: Date
+  /** Null: the link is that of the unit called `name`. */
+  personId: string | null
+  name: string
+  /** The events to which it leads; null = all. */
+  reach: string[] | null
+}
+
+/** Null for unknown and revoked tokens alike. Looked up by hash, so that response times reveal nothing about similar tokens. */
+export async function standingLinkByToken(token: string): Promise<OpenedLink | null> {
+  if (!looksLikeLinkToken(token)) return null
+  const named = { select: { name: true } }
+  const link = await db().standingLink.findUnique({
+    where: { tokenHash: linkTokenHash(token) },
+    include: { person: named, unit: named },
+  })
+  const holder = link?.person ?? link?.unit
+  if (!link || !holder || link.revokedAt) return null
+  const { id, createdAt, personId } = link
+  return { id, createdAt, personId, name: holder.name, reach: await reachOf(link, db()) }
+}
+
+/** A filter for the events of a link that are known outside the office: published, or announced by a notice to `place`. The office's duty and visits need neither. */
+const announcedTo = (
+  { reach, personId }: OpenedLink,
+  place: Prisma.ParticipationWhereInput,
+): Prisma.EventWhereInput => ({
+  archivedAt: null,
+  ...(reach ? { id: { in: reach } } : {}),
+  OR: [
+    { versions: { some: { number: { not: null } } }, participations: { some: place } },
+    { participations: { some: { ...place, receipts: { some: {} } } } },
+    ...(personId ? [{ kind: "office", participations: { some: { AND: [place, servingOffice()] } } }] : []),
+    ...(personId ? [{ visit: { cancelledAt: null }, participations: { some: place } }] : []),
+  ],
+})
+
+/** A filter for the people whose pages a link opens: the person, or the unit's liaisons. Not where the event has revoked their links since. */
+function opened(link: OpenedLink): Prisma.ParticipationWhereInput {
+  const revokedSince = {
+    revokedAt: { gt: link.createdAt },
+    OR: [{ standingLinkId: null }, { standingLinkId: link.id }],
+  }
+  return {
+    ...(link.personId ? { personId: link.personId } : { unitAgents: { some: { unit: link.name, role: "liaison" } } }),
+    OR: [{ links: { some: { revokedAt: null } } }, { links: { none: revokedSince } }],
+  }
+}
+
+/** As many events as the page of a link lists. */
+const LISTED = 60
+
+/** The latest events of a link's holder, and the office's container only when it is asked for. `participationId`: whose page it opens there; null when the unit has no liaison in it. */
+export async function eventsOfLink(link: OpenedLink, eventId?: string) {
+  const concerned = link.personId ? opened(link) : { OR: [opened(link), { person: { unit: link.name } }] }
+  const events = await db().event.findMany({
+    where: { AND: [announcedTo(link, concerned), { id: eventId ?? { not: OFFICE_ID } }] },
+    select: {
+      id: true,
+      title: true,
+      startsOn: true,
+      endsOn: true,
+      zone: true,
+      participations: { where: opened(link), select: { id: true }, take: 1 },
+    },
+    orderBy: [{ startsOn: "desc" }, { id: "desc" }],
+    take: LISTED,
+  })
+  return events.map(({ participations, ...event }) => ({ ...event, participationId: participations[0]?.id ?? null }))
+}

@@ -1,0 +1,73 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import type { ImportPlan } from "@/lib/core/people/rules/import/plan"
+import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
+import { personData } from "@/lib/core/people/store/person-data"
+import { writePersons } from "@/lib/core/people/store/write-import"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { memberRows } from "../queries/bodies"
+import { type MembersFile, plannedMembers } from "../queries/import-members"
+import { PLACE_FIELDS, placeOfValues } from "../rules/member-values"
+import type { BodyHead } from "../schema/body"
+import { bodySubject, lockBody } from "./bodies"
+import { changeMember, insertMembers } from "./members"
+import { writeDetails } from "./people"
+
+export type MembersImported = { created: number; updated: number; unchanged: number; errors: number }
+
+export async function writeUpdates(
+  tx: Tx,
+  actor: Actor,
+  body: BodyHead,
+  { update }: ImportPlan,
+): Promise<Outcome<null>> {
+  const members = new Map((await memberRows(tx, { bodyId: body.id })).map((member) => [member.id, member]))
+  for (const { row, person, changes } of update) {
+    const own = PERSON_FIELDS.filter((field) => changes.some((change) => change.field === field))
+    await writeDetails(tx, actor, person.personId, personData(person), pick(row.values, own))
+    const member = members.get(person.id)
+    if (!member || own.length === changes.length) continue
+    const given = PLACE_FIELDS.filter((field) => row.given.has(field))
+    const changed = await changeMember(
+      tx,
+      actor,
+      body,
+      member,
+      placeOfValues({ ...person, ...pick(row.values, given) }),
+    )
+    if (!changed.ok) return changed
+  }
+  return accept(null)
+}
+
+/**
+ * Imports what the preview showed into a body. Members who are missing in the file stay. Refusals: those of the file, no_such_body,
+ * import_changed_meanwhile, nothing_to_import, member_already.
+ */
+export const importMembers = (actor: Actor, ask: MembersFile & { digest: string }, now: Date) =>
+  inTransaction<Outcome<MembersImported>>(async (tx) => {
+    const body = await lockBody(tx, actor, ask.bodyId, "keep")
+    if (!body.ok) return body
+    const planned = await plannedMembers(tx, actor, body.value, ask, now)
+    if (!planned.ok) return planned
+    const { plan, digest } = planned.value
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    const done = {
+      created: plan.create.length,
+      updated: plan.update.length,
+      unchanged: plan.unchanged,
+      errors: plan.errors,
+    }
+    if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
+    const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
+      return { ...placeOfValues(values), personId, name: values.name }
+    })
+    const added = await insertMembers(tx, actor, body.value, people, { fromDay: ask.fromDay, untilDay: null })
+    const updated = added.ok ? await writeUpdates(tx, actor, body.value, plan) : added
+    if (!updated.ok) return updated
+    const after = { ...done, file: ask.file.name }
+    await writeAudit(tx, actor, { action: "directory.member_import", subject: bodySubject(body.value), after })
+    return accept(done)
+  })

@@ -1,0 +1,131 @@
+import type { z } from "zod"
+import { recordHandOutOnce, writeAudits } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { personsNamed } from "@/lib/core/people/queries/joinable"
+import { cleanValues } from "@/lib/core/people/rules/clean"
+import { personData } from "@/lib/core/people/store/person-data"
+import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/shared-details"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayOpenDirectory } from "../policy"
+import { bodiesOf, memberRows } from "../queries/bodies"
+import { personFor, readOnlyPersons } from "../queries/person"
+import type { addPersonAsk, PersonDetails, updatePersonAsk } from "../schema/asks"
+import type { BodyHead } from "../schema/body"
+import { insertBody, lockBody } from "./bodies"
+import { dropMember, insertMembers } from "./members"
+import { insertPerson } from "./new-person"
+
+/** The list for people of no other body. Somebody must keep every person, so it is made for the actor when first needed. */
+export async function otherContacts(tx: Tx, actor: Actor): Promise<Outcome<BodyHead>> {
+  const name = wordsFor("zh-CN", "directory")("otherContacts")
+  const known = (await bodiesOf(actor, tx)).find((body) => body.name === name)
+  return known
+    ? lockBody(tx, actor, known.id, "keep")
+    : insertBody(tx, actor, { name, kind: "list", term: "", keeperIds: [actorId(actor)] })
+}
+
+/** The place of a member of whom nothing more is known. */
+export const usualPlace = ({ kind }: BodyHead) =>
+  ({ role: "", rank: null, category: kind === "staff" ? "STAFF" : "DEPUTY", delegation: "" }) as const
+
+/** Enters a person as a member of a body. Refusals: as `lockBody` and `insertPerson`. */
+export const addPerson = (actor: Actor, ask: z.output<typeof addPersonAsk>) =>
+  inTransaction<Outcome<{ personId: string }>>(async (tx) => {
+    if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
+    const body = ask.bodyId ? await lockBody(tx, actor, ask.bodyId, "keep") : await otherContacts(tx, actor)
+    if (!body.ok) return body
+    const person = await insertPerson(tx, actor, ask)
+    if (!person.ok) return person
+    const { id: personId, name } = person.value
+    const member = { personId, name, ...usualPlace(body.value) }
+    const added = await insertMembers(tx, actor, body.value, [member], { fromDay: ask.fromDay, untilDay: null })
+    return added.ok ? accept({ personId }) : added
+  })
+
+type DetailsChange = { personId: string; before: PersonDetails; change: Partial<PersonDetails> }
+
+/** Changes persons' own details, and tells the events that use them. Callers check the right. */
+export async function writeDetailsOfAll(tx: Tx, actor: Actor, changes: readonly DetailsChange[]): Promise<void> {
+  const changed: ChangedDetails[] = []
+  for (const { personId, before, change } of changes) {
+    const old = new Map(Object.entries(before))
+    const differing = Object.entries(change).filter(([field, value]) => old.get(field) !== value)
+    if (differing.length === 0) continue
+    await tx.person.update({ where: { id: personId }, data: change, select: { id: true } })
+    changed.push({
+      personId,
+      name: before.name,
+      before: Object.fromEntries(differing.map(([field]) => [field, old.get(field) ?? null])),
+      after: Object.fromEntries(differing),
+    })
+  }
+  await tellOtherEvents(tx, actor, "", changed)
+  const records = changed.map(({ personId, name, before, after }) => ({
+    action: "directory.person_update",
+    subject: { kind: "person", id: personId, title: name },
+    before,
+    after,
+  }))
+  await writeAudits(tx, actor, records)
+}
+
+/** The same for one person. */
+export const writeDetails = (
+  tx: Tx,
+  actor: Actor,
+  personId: string,
+  before: PersonDetails,
+  change: Partial<PersonDetails>,
+): Promise<void> => writeDetailsOfAll(tx, actor, [{ personId, before, change }])
+
+/** Refusals: no_such_person, details_elsewhere, name_empty, phone_wrong, and person_known when another has this name and phone. */
+export const updatePerson = (actor: Actor, ask: z.output<typeof updatePersonAsk>) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const person = await personFor(actor, ask.personId, tx)
+    if (!person) return refuse({ code: "no_such_person" })
+    if ((await readOnlyPersons(tx, actor, [person.id])).size > 0)
+      return refuse({ code: "details_elsewhere", name: person.name })
+    const cleaned = cleanValues(personData(ask))
+    if (!cleaned.ok) return cleaned
+    const { name, phone } = cleaned.value
+    const renamed = phone !== "" && (name !== person.name || phone !== person.phone)
+    if (
+      renamed &&
+      (await personsNamed(tx, actor, [name])).some((other) => other.id !== person.id && other.phone === phone)
+    )
+      return refuse({ code: "person_known", name })
+    await writeDetails(tx, actor, person.id, personData(person), cleaned.value)
+    return accept(null)
+  })
+
+/** Deletes a person with their memberships. Refusals: no_such_person, and person_has_records when anything else needs them. */
+export const deletePerson = (actor: Actor, personId: string) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    if (!(await personFor(actor, personId, tx))) return refuse({ code: "no_such_person" })
+    for (const { id: bodyId } of await bodiesOf(actor, tx, true)) {
+      const members = await memberRows(tx, { bodyId, personId })
+      if (members.length === 0) continue
+      const body = await lockBody(tx, actor, bodyId, "keep")
+      if (!body.ok) return body
+      for (const member of members) await dropMember(tx, actor, body.value, member)
+    }
+    return (await tx.person.count({ where: { id: personId } })) > 0
+      ? refuse({ code: "person_has_records" })
+      : accept(null)
+  })
+
+/** Records that the actor has seen a person's whole phone number, where the office masks numbers in lists. */
+export const recordLookAtPhone = (actor: Actor, personId: string, name: string, now: Date): Promise<void> =>
+  recordHandOutOnce(
+    actor,
+    {
+      action: "people.reveal",
+      subject: { kind: "person", id: personId, title: name },
+      people: [personId],
+      version: null,
+    },
+    now,
+  )

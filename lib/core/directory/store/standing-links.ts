@@ -1,0 +1,134 @@
+import { randomUUID } from "node:crypto"
+import type { z } from "zod"
+import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { pathForStandingLink } from "@/lib/core/accounts/store/link-rows"
+import { writeAudit } from "@/lib/core/audit/store"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inParts } from "@/lib/core/people/store/in-parts"
+import { inTransaction, type Tx, transaction } from "@/lib/platform/db"
+import { mayRunDirectory } from "../policy"
+import { holdsOn } from "../queries/bodies"
+import { answersFor, personFor } from "../queries/person"
+import { eventsOfLink, linksOf, mayKnowAddress, type OpenedLink, standingToken } from "../queries/standing-links"
+import { officeDay } from "../queries/today"
+import { unitFor } from "../queries/units"
+import type { LinkHolder, oneBodyAsk } from "../schema/asks"
+import { bodySubject, lockBody } from "./bodies"
+
+/** Those who make and revoke standing links take turns, so that nobody gets two. */
+const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('standing-links'))`
+
+function newLink(actor: Actor, holder: { personId: string } | { unitId: string }, createdAt: Date) {
+  const id = randomUUID()
+  return { ...holder, id, tokenHash: linkTokenHash(standingToken(id)), createdById: actorId(actor), createdAt }
+}
+
+/** The holder as the audit log names it. Refusals: no_such_person, no_such_unit, not_allowed. */
+async function openHolder(
+  tx: Tx,
+  actor: Actor,
+  holder: LinkHolder,
+): Promise<Outcome<{ kind: string; id: string; title: string }>> {
+  await takeTurn(tx)
+  const found =
+    "personId" in holder ? await personFor(actor, holder.personId, tx) : await unitFor(actor, holder.unit, tx)
+  if (!found) return "personId" in holder ? refuse({ code: "no_such_person" }) : refuse({ code: "no_such_unit" })
+  if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
+  const { name } = found
+  if ("personId" in holder) return accept({ kind: "person", id: holder.personId, title: name })
+  const { id } = await tx.unit.upsert({ where: { name }, create: { name }, update: {} })
+  return accept({ kind: "unit", id, title: name })
+}
+
+type HolderSubject = { kind: string; id: string; title: string }
+
+/** `issueStandingLink` in the caller's transaction, who has checked the right. `subject` names the holder, with a unit's id. */
+export async function giveStandingLink(
+  tx: Tx,
+  actor: Actor,
+  { holder, subject }: { holder: LinkHolder; subject: HolderSubject },
+  now: Date,
+): Promise<Outcome<null>> {
+  await takeTurn(tx)
+  if ((await tx.standingLink.count({ where: linksOf(holder) })) > 0) return accept(null)
+  await tx.standingLink.create({ data: newLink(actor, "personId" in holder ? holder : { unitId: subject.id }, now) })
+  await writeAudit(tx, actor, { action: "directory.link_issue", subject })
+  return accept(null)
+}
+
+/** Gives a person or a unit a standing link, unless they have one. */
+export const issueStandingLink = (actor: Actor, holder: LinkHolder, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const opened = await openHolder(tx, actor, holder)
+    return opened.ok ? giveStandingLink(tx, actor, { holder, subject: opened.value }, now) : opened
+  })
+
+/** Gives every member of a body who has none a standing link. Returns how many were made. */
+export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof oneBodyAsk>, now: Date) =>
+  inTransaction<Outcome<{ count: number }>>(async (tx) => {
+    const body = await lockBody(tx, actor, bodyId, "run")
+    if (!body.ok) return body
+    await takeTurn(tx)
+    const without = await tx.bodyMember.groupBy({
+      by: ["personId"],
+      where: {
+        bodyId,
+        OR: holdsOn(await officeDay(now, tx)).OR,
+        person: { standingLinks: { none: { revokedAt: null } } },
+      },
+    })
+    const links = without.map(({ personId }) => newLink(actor, { personId }, now))
+    for (const part of inParts(links)) await tx.standingLink.createMany({ data: part })
+    await writeAudit(tx, actor, {
+      action: "directory.link_issue",
+      subject: bodySubject(body.value),
+      after: { people: links.length },
+    })
+    return accept({ count: links.length })
+  })
+
+/** `revokeStandingLink` in the caller's transaction, who has checked the right. */
+export async function endStandingLinks(
+  tx: Tx,
+  actor: Actor,
+  { holder, subject }: { holder: LinkHolder; subject: HolderSubject },
+  now: Date,
+): Promise<Outcome<null>> {
+  await takeTurn(tx)
+  const links = await tx.standingLink.findMany({ where: linksOf(holder) })
+  if (links.length === 0) return accept(null)
+  const whole = "personId" in holder && (await answersFor(actor, [holder.personId], tx))
+  if (!whole && !links.every((link) => mayKnowAddress(actor, link))) return refuse({ code: "standing_link_of_another" })
+  const ids = { in: links.map(({ id }) => id) }
+  await tx.standingLink.updateMany({ where: { id: ids }, data: { revokedAt: now } })
+  await tx.personalLink.updateMany({ where: { standingLinkId: ids, revokedAt: null }, data: { revokedAt: now } })
+  await writeAudit(tx, actor, { action: "directory.link_revoke", subject })
+  return accept(null)
+}
+
+/**
+ * Revokes a holder's standing links, and the addresses to which they have led. The links of the events themselves, such as those on
+ * printed slips, stay. Refuses `standing_link_of_another` unless the actor made the link or answers for the whole person.
+ */
+export const revokeStandingLink = (actor: Actor, holder: LinkHolder, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const opened = await openHolder(tx, actor, holder)
+    if (!opened.ok) return opened
+    return endStandingLinks(tx, actor, { holder, subject: opened.value }, now)
+  })
+
+/** The path of the personal page to which a standing link leads in an event. Null when it leads to none there. */
+export async function followStandingLink(link: OpenedLink, eventId: string): Promise<string | null> {
+  const [event] = await eventsOfLink(link, eventId)
+  const id = event?.participationId
+  if (!id) return null
+  const path = await transaction(async (tx) => {
+    // A revocation at this moment waits, and then finds the address that is made here.
+    const valid = await tx.$queryRaw<
+      unknown[]
+    >`SELECT 1 FROM "StandingLink" WHERE id = ${link.id} AND "revokedAt" IS NULL FOR SHARE`
+    return valid.length > 0 ? pathForStandingLink(tx, link.id, { id, eventId }) : null
+  })
+  return path && (link.personId ? path : `${path}/unit`)
+}

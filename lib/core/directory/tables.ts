@@ -1,0 +1,69 @@
+import { calendarDay } from "@/lib/core/events/schema"
+import { account, cascading, day, id, inEvent, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
+import { localTable } from "@/lib/kernel/tables/table"
+
+const member = { personId: of("Person"), role: label(), delegation: label() }
+
+export const directoryTables = {
+  Body: localTable(
+    { id, name: label(), term: label(), settings: prose() },
+    { belongsTo: "office", internal: "kind createdAt archivedAt" },
+  ),
+  BodyMember: localTable(
+    { id, bodyId: of("Body"), fromDay: day(calendarDay), untilDay: day(calendarDay), ...member },
+    {
+      belongsTo: "office",
+      internal: "rank category",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  BodyKeeper: localTable(
+    { bodyId: of("Body"), userId: of("User") },
+    { belongsTo: "office", key: ["bodyId", "userId"] },
+  ),
+  EventBody: localTable({ ...inEvent, bodyId: of("Body") }, { unique: [["eventId", "bodyId"]], internal: "category" }),
+  TakenMember: localTable(
+    { eventBodyId: of("EventBody"), ...member },
+    {
+      key: ["eventBodyId", "personId"],
+      internal: "rank category",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  Unit: localTable(
+    { id, name: label(), shortName: label(), liaisonId: perhaps("Person") },
+    {
+      belongsTo: "office",
+      unique: [["name"]],
+      internal: "enteredById",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  PersonMerge: localTable(
+    { id, keptId: of("Person"), record: personal(), byName: account() },
+    {
+      belongsTo: "office",
+      internal: "goneId at",
+      notSearched: "it is about one person, and is deleted with them",
+      ignoresChange: "It records what has happened, which no later change alters.",
+    },
+  ),
+  Death: localTable(
+    { personId: of("Person"), day: day(calendarDay) },
+    {
+      belongsTo: "office",
+      key: ["personId"],
+      internal: "ended",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  StandingLink: localTable(
+    { id, personId: cascading(perhaps("Person")), unitId: cascading(perhaps("Unit")) },
+    {
+      belongsTo: "office",
+      unique: [["tokenHash"]],
+      internal: "tokenHash createdById createdAt revokedAt",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+}

@@ -1,0 +1,119 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import { workingDaysBefore } from "@/lib/core/office/rules/deadline"
+import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import type { EventHead } from "../schema"
+
+type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">
+
+/** Whether an office works on an ISO day: as its calendar says, and on all days of its event. */
+export const worksFor =
+  ({ startsOn, endsOn }: Days, ownDays: OfficeSettings["ownDays"]) =>
+  (day: string): boolean =>
+    (startsOn <= day && day <= endsOn) || workingDay(day, ownDays).works
+
+/** Minutes since the epoch; null while the meeting has no time. */
+export type MeetingTimes = {
+  readonly id: string
+  readonly from: number | null
+  readonly to: number | null
+  readonly cancelled: boolean
+}
+/** What deadlines are counted from. */
+export type LeadGround = {
+  readonly event: Days
+  readonly ownDays: OfficeSettings["ownDays"]
+  readonly meetings: readonly MeetingTimes[]
+}
+/** As in `taskRecord` (lib/session/tasks/schema.ts). */
+export type LeadTime = {
+  readonly stage: "before" | "during" | "after"
+  readonly leadDays: number | null
+  readonly leadMinutes: number | null
+}
+type OfMeeting = LeadTime & { readonly meetingId: string | null }
+export type TaskDeadline = OfMeeting & { readonly dueAt: Date | null }
+
+/** The end of these meetings for what comes after them, else their start. Null when none has a time. */
+function anchorOf(stage: LeadTime["stage"], meetings: readonly MeetingTimes[]): number | null {
+  const times = meetings.flatMap(({ from, to }) => (stage === "after" ? to : from) ?? [])
+  return times.length === 0 ? null : stage === "after" ? Math.max(...times) : Math.min(...times)
+}
+
+/** One meeting, or for null all that take place. */
+export const meetingsMeant = (meetingId: string | null, { meetings }: LeadGround): MeetingTimes[] =>
+  meetings.filter(({ id, cancelled }) => (meetingId === null ? !cancelled : id === meetingId))
+
+/** The ISO day from which working days are counted. Null while the meeting has no time. */
+function dayCountedFrom({ meetingId, leadDays }: OfMeeting, ground: LeadGround): string | null {
+  const { startsOn, endsOn, zone } = ground.event
+  if (meetingId === null) return (leadDays ?? 0) < 0 ? endsOn : startsOn
+  const start = anchorOf("before", meetingsMeant(meetingId, ground))
+  return start === null ? null : dayOf(fromMinutes(start), zone)
+}
+
+/**
+ * 倒排: the deadline that a lead time gives. For the whole event, working days are counted from its first or last day, and minutes
+ * from the first or last meeting that takes place. Null without a lead time, or without a time to count from.
+ */
+export function leadDeadline(lead: OfMeeting, ground: LeadGround): Date | null {
+  const { meetingId, stage, leadDays, leadMinutes } = lead
+  const { event, ownDays } = ground
+  if (leadDays === null) {
+    const anchor = anchorOf(stage, meetingsMeant(meetingId, ground))
+    if (anchor === null || leadMinutes === null) return null
+    return fromMinutes(stage === "before" ? anchor - leadMinutes : anchor + leadMinutes)
+  }
+  const day = dayCountedFrom(lead, ground)
+  return day === null ? null : workingDaysBefore(day, leadDays, event.zone, worksFor(event, ownDays))
+}
+
+/** The years without a holiday notice through which a lead time counts working days. Its deadline is provisional while there are any. */
+export function leadYears(lead: OfMeeting, ground: LeadGround): number[] {
+  const day = lead.leadDays === null ? null : dayCountedFrom(lead, ground)
+  const due = day === null ? null : leadDeadline(lead, ground)
+  return day && due ? provisionalYears(day, dayOf(due, ground.event.zone), ground.ownDays) : []
+}
+
+/** `leadYears` of all unfinished tasks. */
+export function provisionalYearsOf(
+  tasks: readonly (OfMeeting & { readonly status: string })[],
+  ground: LeadGround,
+): number[] {
+  const counted = tasks.filter(({ status, leadDays }) => status !== "DONE" && leadDays !== null)
+  const distinct = new Map(counted.map((task) => [`${task.meetingId} ${task.leadDays}`, task]))
+  return [...new Set([...distinct.values()].flatMap((task) => leadYears(task, ground)))].sort()
+}
+
+/** True when the deadline is counted, and not set by hand. */
+export const hasLeadTime = ({ leadDays, leadMinutes }: LeadTime): boolean => leadDays !== null || leadMinutes !== null
+
+function atSameDistance(
+  { stage, dueAt }: TaskDeadline,
+  earlier: readonly MeetingTimes[] = [],
+  later: readonly MeetingTimes[] = [],
+): Date | null {
+  const was = anchorOf(stage, earlier)
+  const is = anchorOf(stage, later)
+  return dueAt && was !== null && is !== null ? new Date(dueAt.getTime() + (is - was) * 60_000) : null
+}
+
+/**
+ * The tasks that get another deadline when the meetings `earlier` become those of `ground`, each with its new one. Lead times are
+ * counted anew. A deadline set by hand keeps its distance from its meeting. Nothing moves while the meeting has no time.
+ */
+export function movedDeadlines<Task extends TaskDeadline>(
+  tasks: readonly Task[],
+  earlier: readonly MeetingTimes[],
+  ground: LeadGround,
+): (Task & { dueAt: Date })[] {
+  const then = groupedBy(earlier, ({ id }) => id)
+  const now = groupedBy(ground.meetings, ({ id }) => id)
+  return tasks.flatMap((task) => {
+    const id = task.meetingId ?? ""
+    const dueAt = hasLeadTime(task) ? leadDeadline(task, ground) : atSameDistance(task, then.get(id), now.get(id))
+    return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
+  })
+}

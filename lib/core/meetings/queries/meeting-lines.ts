@@ -1,0 +1,46 @@
+import { mayEditArea } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { wordsFor } from "@/lib/platform/messages"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { PlanPart } from "../checks"
+
+/** The room and the agenda. */
+export function meetingLines(
+  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { plan }: PlanPart,
+): MeetingLine[] {
+  const t = wordsFor(locale, "meetings.onPage")
+  const room = plan.rooms.find(({ id }) => id === meeting.roomId)
+  const href = isSmallMeeting(event)
+    ? `/meetings/${meeting.id}/edit`
+    : `/events/${event.id}/schedule?meeting=${meeting.id}`
+  const action = mayEditArea(actor, membership, "meetings") ? { label: t("change"), href } : null
+  const count = meeting.agenda.length
+  const minutes = meeting.agenda.reduce((sum, item) => sum + (item.minutes ?? 0), 0)
+  return [
+    {
+      stage: "before",
+      order: 10,
+      area: "venue",
+      label: t("room"),
+      text: room ? roomTitle(room) : t("noRoom"),
+      state: room ? "done" : "open",
+      action,
+    },
+    {
+      stage: "before",
+      order: 40,
+      area: "script",
+      label: t("agenda"),
+      text:
+        count > 0
+          ? t("items", { count, minutes })
+          : meeting.note
+            ? t("noteOnly", { note: meeting.note })
+            : t("noAgenda"),
+      state: count > 0 ? "done" : "none",
+      action,
+    },
+  ]
+}

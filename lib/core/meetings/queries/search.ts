@@ -1,0 +1,25 @@
+import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+
+export const order = 30
+
+/** The meetings of the event that is open. */
+export async function search({ event, locale, best }: SearchQuestion): Promise<SearchHit[]> {
+  if (!event) return []
+  const meetings = await db().meeting.findMany({
+    where: { eventId: event.id, cancelledAt: null },
+    select: { id: true, title: true, startsAt: true, room: { select: { name: true } } },
+    orderBy: [{ startsAt: { sort: "asc", nulls: "last" } }, { position: "asc" }],
+  })
+  return best(meetings, ({ title }) => title).map(({ id, title, startsAt, room }) => ({
+    kind: "meeting",
+    key: id,
+    text: title,
+    aside:
+      [startsAt && dayAndTime(startsAt, event.zone, locale), room?.name].filter(Boolean).join(" · ") ||
+      wordsFor(locale, "meetings")("found"),
+    href: `/events/${event.id}/schedule${startsAt ? `?day=${dayOf(startsAt, event.zone)}` : ""}`,
+  }))
+}

@@ -1,0 +1,244 @@
+import { fromMinutes } from "@/lib/kernel/interval"
+import { enumerated } from "@/lib/kernel/listed"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { Participant } from "@/lib/core/people/schema"
+import { type CellProblem, type FieldChange, type HandChange, isTaken } from "@/lib/kernel/sheets/import"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import type { MeetingPlan, ScopeItem } from "../../schema"
+import { type KindNames, kindFromWords, usualWord } from "../../schema/kinds"
+import { type ImportedMeeting, partsByHand, partsOf, type Told } from "../import/by-hand"
+import { indexRoster, type RosterIndex } from "../roster-index"
+import { timeWords } from "../summary"
+import { matchPeople, type NameIndex, nameIndex, ROLES_OF, singleNames } from "./match-people"
+import { type AskedRoom, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
+import { ownFeed } from "./own-feed"
+import type { Programme, ProgrammeMeeting } from "./programme"
+
+export type ProgrammeContext = {
+  existing: readonly MeetingPlan[]
+  rooms: readonly RoomDto[]
+  participants: readonly Participant[]
+  event: { startsOn: string; endsOn: string; zone: string }
+  /** Choices by key (see match-rooms.ts). */
+  choices: Readonly<Record<string, string>>
+  kindNames: KindNames
+  /** What earlier files said, by meeting id. */
+  imported?: ReadonlyMap<string, ImportedMeeting>
+}
+
+/** The values a meeting will have. Minutes since the epoch. */
+export type ProgrammeValues = {
+  title: string
+  kind: string
+  from: number
+  to: number
+  room: RoomMatch
+  scopes: readonly ScopeItem[]
+  scopeText: string
+  chairText: string
+  note: string
+  cancelled: boolean
+}
+
+export type ProgrammeItem = {
+  said: ProgrammeMeeting
+  meetingId: string | null
+  /** "skip": cancelled in the file and never imported. */
+  action: "create" | "update" | "unchanged" | "skip" | "error"
+  values: ProgrammeValues
+  changes: readonly FieldChange[]
+  /** What was entered by hand since the last import and differs from the file. */
+  byHand: readonly HandChange[]
+  /** What the file says, to be compared at the next import. */
+  told: ImportedMeeting
+  problems: readonly CellProblem[]
+}
+
+export type ProgrammePlan = {
+  items: ProgrammeItem[]
+  unknownRooms: AskedRoom[]
+  counts: Record<ProgrammeItem["action"], number>
+  /** Titles of meetings that were imported from such a file before and are missing now. They stay. */
+  notInFile: string[]
+}
+
+const LIMITS = { title: 200, kind: 40, note: 2000, words: 500 } as const
+
+type Ask = ProgrammeContext & {
+  programme: Programme
+  names: NameIndex
+  roster: RosterIndex
+  meant: ReadonlyMap<string, RoomMatch>
+}
+
+/** Text written by an import is replaced by the next import. Text written by the office stays. */
+function wordsAfter(before: string, was: readonly string[], now: readonly string[]): string {
+  if (before !== enumerated(was)) return before
+  const words = enumerated(now)
+  return words.length > LIMITS.words ? "" : words
+}
+
+/** A known meeting keeps its room until the user has decided what the file's room is. */
+function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, meant: Ask["meant"]): RoomMatch {
+  const room = meant.get(incoming.room) ?? { kind: "none" }
+  if (room.kind !== "undecided" || !found) return room
+  return found.roomId === null ? { kind: "none" } : { kind: "room", roomId: found.roomId }
+}
+
+function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, ask: Ask) {
+  const { programme, names, roster, meant } = ask
+  const { format } = programme
+  const people = matchPeople(incoming.people, format, found?.scopes ?? [], names, roster)
+  const words = (role: "ATTEND" | "CHAIR", before: string): string =>
+    ROLES_OF[format].includes(role) && incoming.people !== null
+      ? wordsAfter(before, singleNames(found?.scopes ?? [], [role], roster), singleNames(people.scopes, [role], roster))
+      : before
+  const values: ProgrammeValues = {
+    title: incoming.title.slice(0, LIMITS.title),
+    kind: kindFromWords(incoming.kind.slice(0, LIMITS.kind), ask.kindNames) || found?.kind || "OTHER",
+    from: incoming.from,
+    to: incoming.to,
+    room: roomOf(incoming, found, meant),
+    scopes: people.scopes,
+    scopeText: words("ATTEND", found?.scopeText ?? ""),
+    chairText: words("CHAIR", found?.chairText ?? ""),
+    note: incoming.note.slice(0, LIMITS.note),
+    // Conference programmes leave out cancelled events; only calendars mark them.
+    cancelled: format.startsWith("frab") ? (found?.cancelled ?? false) : incoming.cancelled,
+  }
+  return { values, people }
+}
+
+const scopeWords = (scopes: readonly ScopeItem[], roster: RosterIndex): string =>
+  enumerated(singleNames(scopes, ["CHAIR", "SPEAK", "ATTEND"], roster))
+
+function changesOf(found: MeetingPlan, values: ProgrammeValues, ask: Ask): FieldChange[] {
+  const { rooms, roster, event } = ask
+  const before = roomAt(found.roomId)
+  const scopeKey = (scopes: readonly ScopeItem[]): string =>
+    scopes
+      .map(({ role, kind, ref, participationId, optional }) =>
+        [role, kind, ref, participationId, optional ?? false].join(":"),
+      )
+      .sort()
+      .join("|")
+  const pairs: [field: string, from: string, to: string][] = [
+    ["title", found.title, values.title],
+    ["kind", usualWord(found.kind), usualWord(values.kind)],
+    ["time", timeWords(found.from, found.to, event.zone), timeWords(values.from, values.to, event.zone)],
+    ["room", matchedRoomTitle(before, rooms), matchedRoomTitle(values.room, rooms)],
+    ["note", found.note, values.note],
+    ["cancelled", String(found.cancelled), String(values.cancelled)],
+  ]
+  const changes = pairs.filter(([, from, to]) => from !== to).map(([field, from, to]) => ({ field, from, to }))
+  if (scopeKey(found.scopes) !== scopeKey(values.scopes))
+    changes.push({ field: "people", from: scopeWords(found.scopes, roster), to: scopeWords(values.scopes, roster) })
+  return changes
+}
+
+function problemsOf(
+  incoming: ProgrammeMeeting,
+  values: ProgrammeValues,
+  people: ReturnType<typeof valuesOf>["people"],
+  ask: Ask,
+) {
+  const { event } = ask
+  const problems: CellProblem[] = []
+  const warn = (field: string, code: string, data: CellProblem["data"] = {}): void => {
+    problems.push({ field, code, severity: "warning", data })
+  }
+  if (values.room.kind === "undecided")
+    problems.push({ field: "room", code: "room_undecided", severity: "error", data: { room: values.room.name } })
+  const day = dayOf(fromMinutes(incoming.from), event.zone)
+  if (day < event.startsOn || day > event.endsOn) warn("day", "outside_event", { day })
+  if (incoming.title.length > LIMITS.title) warn("title", "text_shortened", { limit: LIMITS.title })
+  if (incoming.note.length > LIMITS.note) warn("note", "text_shortened", { limit: LIMITS.note })
+  if (people.unknown.length > 0) warn("people", "people_as_words", { words: { list: people.unknown } })
+  for (const { name, count } of people.ambiguous) warn("people", "scope_ambiguous", { name, count })
+  return problems
+}
+
+const roomAt = (roomId: string | null): RoomMatch => (roomId === null ? { kind: "none" } : { kind: "room", roomId })
+
+/** What the file says of a meeting, with what it cannot say as it stands in the plan. */
+const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told => ({
+  ...values,
+  layout: found?.layout ?? "",
+  dress: found?.dress ?? "",
+  roomId: values.room.kind === "room" ? values.room.roomId : null,
+})
+
+/** The values with what was entered by hand since the last import, but for what the file is chosen for. */
+function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, ask: Ask) {
+  const imported = ask.imported?.get(found.id)
+  // A meeting no file has named yet went out from here: whoever changed the file meant it.
+  const parts = imported?.title !== undefined ? partsByHand(toldOf(values, found), found, imported) : []
+  const all = changesOf(found, values, ask)
+  const byHand = parts.flatMap((part): HandChange[] => {
+    const change = all.find(({ field }) => field === part)
+    return change ? [{ ...change, taken: isTaken(ask.choices, { sheet: 0, row }, part) }] : []
+  })
+  const stays = new Set(byHand.flatMap(({ field, taken }) => (taken ? [] : field)))
+  const { title, kind, from, to, roomId, note } = found
+  const kept: ProgrammeValues = {
+    ...values,
+    ...(stays.has("title") ? { title } : {}),
+    ...(stays.has("kind") ? { kind } : {}),
+    ...(stays.has("time") && from !== null && to !== null ? { from, to } : {}),
+    ...(stays.has("room") ? { room: roomAt(roomId) } : {}),
+    ...(stays.has("note") ? { note } : {}),
+  }
+  return { values: kept, byHand }
+}
+
+/**
+ * Compares a programme with the plan. Meetings are matched by the file's id, or by ours in files we exported.
+ * Everything the file contains may change, but for what was entered by hand since the last import; the rest stays, and
+ * nothing is deleted. Importing the same file twice
+ * changes nothing. An undecided room is an error.
+ */
+export function planProgramme(programme: Programme, context: ProgrammeContext): ProgrammePlan {
+  const { existing, rooms, participants, choices } = context
+  const meetings = ownFeed(programme, existing, rooms)
+  const { meant, unknown } = matchRooms(
+    meetings.map(({ room }) => room),
+    rooms,
+    choices,
+  )
+  const ask: Ask = { ...context, programme, names: nameIndex(participants), roster: indexRoster(participants), meant }
+  const byExternal = new Map(existing.flatMap((meeting) => (meeting.externalId ? [[meeting.externalId, meeting]] : [])))
+  const byId = new Map(existing.map((meeting) => [meeting.id, meeting]))
+  const used = new Set<string>()
+  const items = meetings.map((incoming, index): ProgrammeItem => {
+    const match = byExternal.get(incoming.id) ?? byId.get(incoming.id)
+    const found = match && !used.has(match.id) ? match : undefined
+    if (found) used.add(found.id)
+    const { values: read, people } = valuesOf(incoming, found, ask)
+    const { values, byHand } = found ? keepByHand(read, found, index + 1, ask) : { values: read, byHand: [] }
+    const parts = partsOf(toldOf(read, found))
+    const problems = problemsOf(incoming, values, people, ask)
+    const changes = found ? changesOf(found, values, ask) : []
+    const undecided = problems.some(({ severity }) => severity === "error")
+    const action = undecided
+      ? "error"
+      : found
+        ? changes.length > 0
+          ? "update"
+          : "unchanged"
+        : values.cancelled
+          ? "skip"
+          : "create"
+    return { said: incoming, meetingId: found?.id ?? null, action, values, changes, byHand, told: parts, problems }
+  })
+  const counts = { create: 0, update: 0, unchanged: 0, skip: 0, error: 0 }
+  for (const { action } of items) counts[action] += 1
+  // A file without any known meeting is a different file, so nothing is missing from it.
+  const notInFile =
+    used.size === 0
+      ? []
+      : existing.filter((meeting) => meeting.externalId && !used.has(meeting.id)).map(({ title }) => title)
+  const waiting = (name: string): number =>
+    items.filter(({ said, action }) => action === "error" && said.room === name).length
+  const unknownRooms = unknown.map((room) => ({ ...room, waiting: waiting(room.name) }))
+  return { items, unknownRooms, counts, notInFile }
+}

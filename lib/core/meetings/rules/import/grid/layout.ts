@@ -1,0 +1,172 @@
+import { type Cell, detectTable, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { SCHEDULE_FIELDS } from "../fields"
+import { kindOfLabels, type Label, type LabelKind, together } from "./labels"
+import { LOOKED_AT, SheetView } from "./sheet-view"
+
+/** Where a grid has its labels. Rows and columns from 0. */
+export type Grid = {
+  head: number
+  /** The first row below the labels of the columns. */
+  body: number
+  /** The columns that label the rows. */
+  left: readonly { column: number; kind: LabelKind }[]
+  columns: ReadonlyMap<number, Label>
+  /** Columns beside the grid, such as 备注. */
+  unread: readonly string[]
+}
+
+/** How many fit into a room. */
+const SIZE = /[（(](?:可?容?纳)?\s*\d+\s*(?:人|座|席)位?[)）]\s*$/
+/** 第一会议室（30人） → 第一会议室. */
+export const withoutSize = (room: string): string => room.replace(SIZE, "").trimEnd()
+
+const SEARCHED_ROWS = 15
+const MOST_HEADS = 3
+
+/** 内容 may be a title and a note: the first field counts. */
+const FIELD_OF = new Map(
+  [...SCHEDULE_FIELDS]
+    .reverse()
+    .flatMap(({ key, synonyms }) => synonyms.map((synonym) => [normaliseHeader(synonym), key])),
+)
+const fieldNamed = (cell: Cell | undefined): string | undefined => FIELD_OF.get(normaliseHeader(textOf(cell)))
+const ASIDE = new Set(["note", "dress", "state", "code", "weekday", "chair"])
+
+/** The cells of the first row that has any, and whether they are days or times. */
+function firstCells(view: SheetView, body: number, axis: readonly number[]): { when: boolean }[] {
+  for (let row = body; row < Math.min(body + LOOKED_AT, view.rows.length); row++) {
+    const filled = axis.filter((column) => view.text(row, column) !== "")
+    if (filled.length > 0) return filled.map((column) => ({ when: view.when(row, column) !== null }))
+  }
+  return []
+}
+
+/** Days, weekdays or times stand above the columns. */
+function underTimes(view: SheetView, head: number): Grid | null {
+  const labelled = view.columnsWith((column) => view.when(head, column) !== null)
+  const [start = -1] = labelled
+  if (new Set(labelled.map((column) => view.text(head, column))).size < 2 || start > 4) return null
+  const others = view.columnsWith(
+    (column) => column > start && !labelled.includes(column) && view.text(head, column) !== "",
+  )
+  if (others.length * 2 > labelled.length) return null
+  const left = Array.from({ length: start }, (_, column) => column)
+  const body = endOfHead(view, head, left)
+  const axis = view.columnsWith((column) => column >= start && !others.includes(column))
+  // Days and times below days and times are the columns of a list without a header.
+  const first = firstCells(view, body, axis)
+  if (first.length === 0 || first.filter(({ when }) => when).length * 2 >= first.length) return null
+  return gridOf(view, { head, body, left, axis, others })
+}
+
+/** Rooms or people stand above the columns, and days or times before the rows. */
+function besideTimes(view: SheetView, head: number): Grid | null {
+  const left: number[] = []
+  for (let column = 0; column < view.width && column < 5; column++) {
+    const { filled, when, numbers } = view.below(column, head + 1)
+    const ordinal = filled > 0 && numbers === filled && fieldNamed(view.at(head, column).cell) === "code"
+    if (filled > 0 && when * 3 < filled * 2 && !ordinal) break
+    left.push(column)
+  }
+  const isWhen = (column: number): boolean => view.below(column, head + 1).when > 0
+  while (left.length > 0 && !isWhen(left.at(-1) ?? 0)) left.pop()
+  if (left.length === 0) return null
+  const named = view.columnsWith((column) => !left.includes(column) && view.text(head, column) !== "")
+  const others = named.filter((column) => ASIDE.has(fieldNamed(view.at(head, column).cell) ?? ""))
+  const axis = named.filter((column) => !others.includes(column))
+  if (new Set(axis.map((column) => view.text(head, column))).size < 2) return null
+  if (axis.some((column) => fieldNamed(view.at(head, column).cell) !== undefined)) return null
+  const texts = axis.map((column) => view.text(head, column))
+  if (kindOfLabels(texts, cornerOf(view, { head, left })) === "other") return null
+  return gridOf(view, { head, body: endOfHead(view, head, left), left, axis, others })
+}
+
+/** Further rows of labels follow as long as nothing but labels stands in them. */
+function endOfHead(view: SheetView, head: number, left: readonly number[]): number {
+  const corner = new Set(["", ...left.map((column) => view.text(head, column))])
+  let row = head + 1
+  for (; row < head + MOST_HEADS; row++) {
+    const own = left.every((column) => corner.has(view.text(row, column)) || fieldNamed(view.at(row, column).cell))
+    const labels = view.columnsWith((column) => !left.includes(column) && view.text(row, column) !== "")
+    const texts = labels.map((column) => view.text(row, column))
+    const days = labels.every((column) => view.when(row, column) !== null)
+    const rooms = left.length > 0 && new Set(texts).size < texts.length && kindOfLabels(texts, "") === "place"
+    if (!own || labels.length < 2 || !(days || rooms)) break
+  }
+  return row
+}
+
+/** Where the labels were found, before they are read. */
+type Edges = { head: number; body: number; left: readonly number[]; axis: readonly number[]; others: readonly number[] }
+
+const cornerOf = (view: SheetView, { head, left }: Pick<Edges, "head" | "left">): string =>
+  left.map((column) => view.text(head, column)).join(" ")
+
+/** The labels above a column. A blank cell belongs to the label at its left. */
+function labelOf(view: SheetView, column: number, edges: Edges): Label {
+  const { head, body, axis } = edges
+  const levels: (Label | null)[] = []
+  for (let row = head; row < body; row++) {
+    const own = axis.findLast((label) => label <= column && view.text(row, label) !== "")
+    if (own === undefined) continue
+    const texts = axis.flatMap((label) => view.text(row, label) || [])
+    const kind = kindOfLabels(texts, cornerOf(view, edges))
+    const text = view.text(row, own)
+    levels.push(view.when(row, own) ?? (kind === "place" ? { place: withoutSize(text) } : { [kind]: text }))
+  }
+  return together(levels)
+}
+
+/** What a column before the rows says of them. */
+function kindOf(view: SheetView, column: number, { head, body }: Edges): LabelKind {
+  const { filled, when, numbers } = view.below(column, body)
+  if (filled > 0 && when * 2 >= filled) return "when"
+  if (numbers === filled) return "other"
+  const texts: string[] = []
+  for (let row = body; row < Math.min(body + LOOKED_AT, view.rows.length); row++)
+    if (view.text(row, column) !== "" && !view.when(row, column)) texts.push(view.text(row, column))
+  return kindOfLabels(texts, view.text(head, column))
+}
+
+/** Null for a table of numbers or ticks, which holds no meetings. */
+function gridOf(view: SheetView, edges: Edges): Grid | null {
+  const { head, body, left, axis, others } = edges
+  const cells = view.rows.slice(body, body + LOOKED_AT).flatMap((row) => axis.map((column) => row[column]))
+  const filled = cells.filter((cell) => !isBlank(cell))
+  // 301 beside a name is where somebody is.
+  const people = left.some((column) => kindOf(view, column, edges) === "who")
+  const counted = filled.filter((cell) => (people ? /^[\d.,%]{1,2}$/ : /^[\d.,%]+$/).test(textOf(cell).trim()))
+  if (counted.length * 2 > filled.length) return null
+  if (filled.every((cell) => /^[\s√✓✔×○●-]*$/.test(textOf(cell)))) return null
+  return {
+    head,
+    body,
+    left: left.map((column) => ({ column, kind: kindOf(view, column, edges) })),
+    columns: new Map(axis.map((column) => [column, labelOf(view, column, edges)])),
+    unread: others.map((column) => view.text(head, column)),
+  }
+}
+
+/** The grid whose labels begin in this row; null when none does. */
+export const gridAt = (view: SheetView, head: number): Grid | null => underTimes(view, head) ?? besideTimes(view, head)
+
+/**
+ * The first grid of a sheet: days, times, rooms or people above the columns and before the rows, and the meetings in the cells.
+ * Null for a list, which has a column for the names of its meetings.
+ */
+export function findGrid(table: Table, read: WhenReader): Grid | null {
+  const view = new SheetView(table, read)
+  const list = detectTable(table.rows, SCHEDULE_FIELDS)
+  const title = list.mapping.title
+  const named = title !== undefined && fieldNamed(table.rows[list.headerRow]?.[title]) !== undefined
+  const last = named ? list.headerRow : Math.min(SEARCHED_ROWS, table.rows.length) - 1
+  for (let head = 0; head <= last; head++) {
+    const grid = gridAt(view, head)
+    if (!grid) continue
+    // 会议 where rows and columns meet is no column of titles; below 上午 and 下午 it is one.
+    const isList = named && (list.headerRow > grid.head || grid.columns.has(title))
+    return isList ? null : grid
+  }
+  return null
+}

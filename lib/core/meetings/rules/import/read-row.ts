@@ -1,0 +1,180 @@
+import type { Interval } from "@/lib/kernel/interval"
+import { oncePer, Recent } from "@/lib/kernel/recent"
+import type { SheetRecord } from "@/lib/kernel/sheets/records"
+import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { type KindNames, kindFromWords, kindOfTitle } from "../../schema/kinds"
+import { type MeetingScopes, meetingScopes } from "../meeting-scopes"
+import { roomsIn } from "../places"
+import type { ScopeRoster } from "../scope"
+import { changeIn } from "./changed"
+import type { DaySense, GivenDays } from "./day-sense"
+import type { ScheduleField } from "./fields"
+import { findRoom } from "./find-room"
+import type { MeetingRecord } from "./row-parts"
+import type { Tell, TimeContext } from "./row-reader"
+import { type Above, readRowTime } from "./row-time"
+import type { Place, ScheduleEntry, ScheduleProblem } from "./schema"
+import { timeBeside } from "./time-first"
+
+export type ScheduleContext = TimeContext &
+  GivenDays & {
+    /** Null: rooms are not checked. */
+    rooms: readonly RoomDto[] | null
+    roster: ScopeRoster
+    /** Codes of meetings already in the plan. They may be parents without a row in this file. */
+    knownCodes: readonly string[]
+    kindNames: KindNames
+    /** A row without a kind gets the one that its title says. */
+    kindByTitle?: boolean
+    /** The name of the file, which may tell the year. */
+    fileName?: string
+  }
+
+/** An entry whose parent is not looked up yet. */
+export type Draft = ScheduleEntry & { parentText: string }
+
+const MAX_TEXT: Partial<Record<ScheduleField, number>> = {
+  title: 200,
+  code: 40,
+  parent: 200,
+  kind: 40,
+  layout: 40,
+  scope: 500,
+  chair: 200,
+  note: 2000,
+  dress: 200,
+}
+
+/** A place that is not decided yet is no room. */
+const UNDECIDED = /^(?:待定|未定|另定|待通知|另行通知|tbd|tba)$/i
+
+/**
+ * The rooms of a row by their ids; null when one of them is not known, which is told. An online meeting has none. A cell may
+ * name several rooms.
+ */
+function roomsOf(venue: string, place: string, rooms: readonly RoomDto[], tell: Tell): string[] | null {
+  if (place === "" || UNDECIDED.test(place)) return []
+  const titled = (room: string): string => roomTitle({ venueName: venue, name: room })
+  const whole = findRoom(titled(place), rooms)
+  if (whole.roomId !== null) return [whole.roomId]
+  const parts = roomsIn(place)
+  const found = parts.map((part) => findRoom(titled(part), rooms).roomId)
+  if (found.every((id) => id !== null)) return [...new Set(found)]
+  tell("room_unknown", "room", { room: titled(place), nearest: { list: whole.nearest } })
+  return null
+}
+
+const knownScopes = oncePer((_: ScheduleContext) => new Recent<MeetingScopes>(2000))
+
+/** The people of a row. Many rows of a file name the same ones. */
+function scopesIn(scopeText: string, chairText: string, context: ScheduleContext): MeetingScopes {
+  const known = knownScopes(context)
+  const key = `${scopeText}\n${chairText}`
+  return known.get(key) ?? known.set(key, meetingScopes(scopeText, chairText, context.roster))
+}
+
+/** "9:00-10:00 党组会" in a list without a column of times: the time is taken out of the title. */
+function timeOutOfTitle(cells: SheetRecord["cells"], read: WhenReader): SheetRecord["cells"] {
+  if (!["time", "from", "period"].every((field) => isBlank(cells[field]))) return cells
+  const found = timeBeside(textOf(cells.title), read)
+  return found ? { ...cells, time: found.time, title: found.rest } : cells
+}
+
+/** One row may be several meetings: on several days, at several times, in several rooms. */
+const numbered = (code: string, n: number): string => (code === "" || n === 0 ? code : `${code}-${n + 1}`)
+
+/** Where a record stands in its file. */
+export const placeOf = ({ row, block, part, cell }: Omit<Place, "sheet">, sheet: number): Place => ({
+  sheet,
+  row,
+  ...(block ? { block } : {}),
+  ...(part ? { part } : {}),
+  ...(cell ? { cell } : {}),
+})
+
+/** `times`: what was read, also when something else of the row is wrong. */
+export type RowRead = { drafts: Draft[]; above: Above; times: readonly Interval[] }
+
+/** Reads the meetings of one row. Every invalid cell is told; a row with an error has no meetings. */
+export function readScheduleRow(
+  written: MeetingRecord,
+  sheet: number,
+  context: ScheduleContext,
+  sense: DaySense,
+  above: Above,
+  read: WhenReader,
+  problems: ScheduleProblem[],
+): RowRead {
+  let bad = false
+  const record = { ...written, cells: timeOutOfTitle(written.cells, read) }
+  const place = placeOf(record, sheet)
+  const tell: Tell = (code, field, data = {}, severity = "error") => {
+    problems.push({ field, severity, code, data, ...place })
+    if (severity === "error") bad = true
+  }
+  const text = (field: ScheduleField): string => {
+    const cell = record.cells[field]
+    if (isFormula(cell)) tell("formula_unread", field, { value: cell.text.slice(0, 60) })
+    const value = isFormula(cell) ? "" : textOf(cell).replace(/\s+/g, " ").trim()
+    if (field !== "title" && field !== "code" && saysNone(value)) return ""
+    const limit = MAX_TEXT[field] ?? 200
+    if (value.length <= limit) return value
+    tell("text_too_long", field, { limit })
+    return value.slice(0, limit)
+  }
+  if (record.uneven) tell("lines_differ", record.uneven)
+  const title = text("title")
+  if (title === "" && !isFormula(record.cells.title)) tell("title_missing", "title")
+  const time = readRowTime(record.cells, context, sense, above, read, tell)
+  const rooms =
+    context.rooms === null || isBlank(record.cells.room)
+      ? []
+      : roomsOf(text("venue"), text("room"), context.rooms, tell)
+  const scopeText = text("scope")
+  const chairText = text("chair")
+  const scopes = scopesIn(scopeText, chairText, context)
+  if (scopes.unknown.length > 0) tell("scope_unknown", "scope", { words: { list: scopes.unknown } }, "warning")
+  if (scopes.away.length > 0) tell("scope_away", "scope", { names: { list: scopes.away } }, "warning")
+  for (const { name, candidates } of scopes.ambiguous)
+    tell("scope_ambiguous", "scope", { name, count: candidates.length }, "warning")
+  const code = numbered(text("code"), record.part ?? 0)
+  const draft: Draft = {
+    code,
+    parentCode: "",
+    parentText: text("parent"),
+    title,
+    kind: kindFromWords(text("kind") || (context.kindByTitle ? kindOfTitle(title) : "OTHER"), context.kindNames),
+    from: null,
+    to: null,
+    roomId: rooms?.[0] ?? null,
+    layout: text("layout"),
+    scopeText,
+    chairText,
+    note: text("note"),
+    dress: text("dress"),
+    scopes: scopes.items,
+    // Last: fields that follow a spread are added one by one, which takes a tenth of a large file's time.
+    ...place,
+  }
+  const change = changeIn(title, draft.note)
+  if (change) tell("change_in_words", change.field, { value: change.value }, "warning")
+  if (bad || time.bad) return { drafts: [], above: time.above, times: time.times }
+  const times: readonly (Interval | null)[] = time.times.length > 0 ? time.times : [null]
+  const drafts = times.flatMap((slot) => {
+    const timed = { ...draft, from: slot?.from ?? null, to: slot?.to ?? null }
+    // People are in the first room; the others are held for the same meeting.
+    const others = (slot ? (rooms ?? []).slice(1) : []).map((roomId) => {
+      const name = context.rooms?.find((room) => room.id === roomId)?.name ?? ""
+      return { ...timed, title: `${title}（${name}）`, roomId, scopeText: "", chairText: "", scopes: [] }
+    })
+    return [timed, ...others]
+  })
+  return {
+    drafts: drafts.map((part, n) => ({ ...part, code: numbered(code, n) })),
+    above: time.above,
+    times: time.times,
+  }
+}

@@ -1,0 +1,90 @@
+import type { FileNote } from "@/lib/kernel/file-note"
+import type { Interval } from "@/lib/kernel/interval"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
+import type { ScopeItem } from "../../schema"
+import type { ScheduleField } from "./fields"
+
+/**
+ * Possible problems of a cell; texts are messages `import.problems.<code>`. Errors exclude the row, warnings do not.
+ */
+export type ScheduleProblemCode =
+  | "title_missing"
+  | "day_unreadable"
+  | "day_without_year"
+  | "day_without_month"
+  | "day_ambiguous"
+  | "day_only_weekday"
+  | "day_by_weekday"
+  | "day_above_unreadable"
+  | "day_missing"
+  | "time_unreadable"
+  | "time_only_half"
+  | "time_missing"
+  | "time_absent"
+  | "time_from_above"
+  | "end_assumed"
+  | "ends_before_start"
+  | "meeting_too_long"
+  | "afternoon_assumed"
+  | "night_time"
+  | "next_day"
+  | "half_disagrees"
+  | "all_day"
+  | "remark_unread"
+  | "formula_unread"
+  | "remark_line"
+  | "cancelled_line"
+  | "change_in_words"
+  | "weekday_disagrees"
+  | "outside_event"
+  | "room_unknown"
+  | "code_twice"
+  | "parent_unknown"
+  | "parent_ring"
+  | "scope_unknown"
+  | "scope_ambiguous"
+  | "scope_away"
+  | "text_too_long"
+  | "lines_differ"
+
+/**
+ * A row of the file: the index of its sheet, the number shown in the spreadsheet, and its part in side-by-side lists. `cell`: its
+ * cell (C5), in grids. `part`: from 1 for the further meetings of one row.
+ */
+export type Place = { sheet: number; row: number; block?: number; part?: number; cell?: string }
+
+export type ScheduleProblem = CellProblem &
+  Place & {
+    field: ScheduleField | null
+    code: ScheduleProblemCode
+  }
+
+/** A meeting as read from the file, before it is compared with the plan. Minutes since the epoch. */
+export type ScheduleEntry = Place & {
+  /** `row` is 0 for a heading that has no row of its own. */
+  code: string
+  /** Code of the parent, "" = none. */
+  parentCode: string
+  title: string
+  kind: string
+  from: number | null
+  to: number | null
+  roomId: string | null
+  layout: string
+  scopeText: string
+  chairText: string
+  note: string
+  dress: string
+  scopes: readonly ScopeItem[]
+}
+
+export type ScheduleRead = {
+  entries: ScheduleEntry[]
+  problems: ScheduleProblem[]
+  /** All rows with content, as text by field. */
+  rows: (Place & { cells: Record<string, string>; skipped: boolean; times: readonly Interval[] })[]
+  /** The fields for which each sheet has a column. Other fields keep their value in the plan. */
+  columns: ReadonlyMap<number, ReadonlySet<string>>
+  /** What was assumed about the whole file. */
+  notes: FileNote[]
+}

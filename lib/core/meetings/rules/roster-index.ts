@@ -1,0 +1,57 @@
+import { oncePer } from "@/lib/kernel/recent"
+import type { Participant } from "@/lib/core/people/schema"
+
+/** The participants by number (0…n−1 in the roster's order), so that scopes can be sets of integers. */
+export type RosterIndex = {
+  readonly people: readonly Participant[]
+  readonly numberOf: ReadonlyMap<string, number>
+  readonly byCategory: ReadonlyMap<string, readonly number[]>
+  readonly byGroup: ReadonlyMap<string, readonly number[]>
+  readonly byDuty: ReadonlyMap<string, readonly number[]>
+  readonly byExecutiveGroup: ReadonlyMap<string, readonly number[]>
+  readonly presidium: readonly number[]
+  readonly standingChairs: readonly number[]
+  readonly heads: readonly number[]
+}
+
+const STANDING_CHAIR = "常务主席"
+const HEAD = "团长"
+
+const put = (map: Map<string, number[]>, key: string, value: number): void => {
+  if (key === "") return
+  const known = map.get(key)
+  if (known) known.push(value)
+  else map.set(key, [value])
+}
+
+/** Indexes the roster. Keeps its order. No category, group or duty includes substitutes. */
+export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex => {
+  const numberOf = new Map<string, number>()
+  const byCategory = new Map<string, number[]>()
+  const byGroup = new Map<string, number[]>()
+  const byDuty = new Map<string, number[]>()
+  const byExecutiveGroup = new Map<string, number[]>()
+  const presidium: number[] = []
+  const standingChairs: number[] = []
+  const heads: number[] = []
+  people.forEach((person, number) => {
+    numberOf.set(person.id, number)
+    // Substitutes take part only where somebody is represented: lib/core/presence.
+    if (person.standsForId) return
+    put(byCategory, person.category, number)
+    put(byGroup, person.groupName, number)
+    put(byDuty, person.duty, number)
+    put(byExecutiveGroup, person.executiveGroup, number)
+    if (person.presidiumDuty !== "") {
+      presidium.push(number)
+      if (person.presidiumDuty !== person.duty) put(byDuty, person.presidiumDuty, number)
+    }
+    if (person.presidiumDuty === STANDING_CHAIR) standingChairs.push(number)
+    if (person.duty === HEAD) heads.push(number)
+  })
+  return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, presidium, standingChairs, heads }
+})
+
+/** The participant with this id, if there is one. */
+export const listedAs = (people: readonly Participant[], id: string | null): Participant | undefined =>
+  people[indexRoster(people).numberOf.get(id ?? "") ?? -1]

@@ -1,0 +1,141 @@
+import { saysAway, usualOrder, withoutPost } from "@/lib/core/names/rules/behind"
+import type { ScopeItem, ScopeRole } from "../schema"
+import { plainWord, sameItem, wordMeanings } from "./scope-words"
+
+/** The people and groups that the words of a scope can name. */
+export type ScopeRoster = {
+  groups: readonly { name: string; shortName: string }[]
+  participants: readonly { id: string; name: string }[]
+}
+
+export type ParsedScope = {
+  items: ScopeItem[]
+  /** Words that match nobody. They are also kept as TEXT items. */
+  unknown: string[]
+  /** Names that several people have. They are also kept as TEXT items, to be resolved by hand. */
+  ambiguous: { name: string; candidates: string[] }[]
+  /** People who are marked as away: 张伟（请假）. They are not expected and not among the items. */
+  away: string[]
+}
+
+/** Separators, strongest first, because the name of a group may contain a weaker one (解放军和武警代表团). */
+const SEPARATORS = [/[;；\n\r]+/, /[,，、/]+/] as const
+const JOINTS = /以及|[和及与]/g
+
+/** 张伟 李娜: names parted by spaces only, of which 李 娜 may have one inside. */
+const SPACED_NAMES = /^(?:\p{Script=Han}{2,4}(?:[（(][^()（）\s]*[)）])?(?:\s+|$)){2,}$/u
+const INNER_SPACE = /(^|\s)(\p{Script=Han})\s+(\p{Script=Han})(?!\S)/gu
+
+/** 列席：李娜, 请假：王芳. */
+const LABELLED = /^\s*([^:：\s]{2,6})\s*[:：]\s*([^;；\n]+)$/u
+const TAKES_PART = /^(?:参加|参会|出席|列席|主持|陪同|与会)(?:人员|领导|单位|人)?$/
+
+/** A remark behind a name: 张伟（主持）. */
+const REMARK_BEHIND = /^([^()]+)\(([^()]*)\)$/
+
+/** A name without the remark behind it. */
+export const bareName = (name: string): string => plainWord(name).replace(REMARK_BEHIND, "$1")
+
+type NameIndex = ReadonlyMap<string, readonly string[]>
+const indexes = new WeakMap<ScopeRoster["participants"], NameIndex>()
+
+/** Participation ids by normalised name, built once per roster because a schedule looks up many names. */
+function nameIndex({ participants }: ScopeRoster): NameIndex {
+  const known = indexes.get(participants)
+  if (known) return known
+  const index = new Map<string, string[]>()
+  for (const { id, name } of participants) {
+    const word = plainWord(name)
+    const ids = index.get(word)
+    if (ids) ids.push(id)
+    else index.set(word, [id])
+  }
+  indexes.set(participants, index)
+  return index
+}
+
+function groupNamed(word: string, roster: ScopeRoster): string | null {
+  const bare = word.replace(/^全体/, "").replace(/(?:全体)?(?:代表|成员|人员)$/, "")
+  for (const { name, shortName } of roster.groups) {
+    const plain = plainWord(name)
+    const short = plainWord(shortName)
+    if (word === plain || bare === plain) return name
+    if (short !== "" && (bare === short || bare === `${short}代表团` || bare === `${short}团` || bare === `${short}组`))
+      return name
+    if (plain.endsWith("代表团") && bare === plain.replace(/代表团$/, "团")) return name
+  }
+  return null
+}
+
+/**
+ * Reads 参加范围 or 主持 in the office's words ("全体代表；列席人员", "城关镇代表团", "执行主席第一组", names) into
+ * scope items. Nothing is dropped: unknown words stay as TEXT items and are reported.
+ */
+export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = "ATTEND"): ParsedScope {
+  const parsed: ParsedScope = { items: [], unknown: [], ambiguous: [], away: [] }
+  const names = nameIndex(roster)
+  const add = (item: ScopeItem): void => {
+    if (!parsed.items.some((known) => sameItem(known, item))) parsed.items.push(item)
+  }
+  const known = (word: string): boolean => {
+    const meanings = wordMeanings(word)
+    const group = meanings.length > 0 ? null : groupNamed(word, roster)
+    if (meanings.length > 0) for (const meant of meanings) add({ role, ...meant, participationId: null })
+    else if (group !== null) add({ role, kind: "GROUP", ref: group, participationId: null })
+    else {
+      const people = names.get(word) ?? []
+      const [only] = people
+      if (only === undefined) return false
+      if (people.length > 1) {
+        parsed.ambiguous.push({ name: word, candidates: [...people] })
+        add({ role, kind: "TEXT", ref: word, participationId: null })
+      } else add({ role, kind: "PERSON", ref: "", participationId: only })
+    }
+    return true
+  }
+  const meansSomething = (word: string): boolean =>
+    wordMeanings(word).length > 0 || groupNamed(word, roster) !== null || names.has(word)
+  const keep = (piece: string): void => {
+    parsed.unknown.push(piece)
+    add({ role, kind: "TEXT", ref: piece, participationId: null })
+  }
+  // "和" separates only when at least one side has a meaning of its own.
+  const readJoined = (piece: string): void => {
+    if (plainWord(piece) === "" || known(plainWord(piece))) return
+    const [, name = "", remark = ""] = REMARK_BEHIND.exec(plainWord(piece)) ?? []
+    if (saysAway(remark)) {
+      parsed.away.push(name)
+      return
+    }
+    const bare = [bareName(piece), withoutPost(bareName(piece))].find((name) => names.has(name))
+    if (bare !== undefined && known(bare)) return
+    const spaced = piece.trim().replace(INNER_SPACE, "$1$2$3")
+    if (SPACED_NAMES.test(spaced)) {
+      for (const name of spaced.split(/\s+/)) readJoined(name)
+      return
+    }
+    const cuts = Array.from(piece.matchAll(JOINTS), ({ index, 0: joint }) => [
+      piece.slice(0, index),
+      piece.slice(index + joint.length),
+    ])
+    const says = (cut: readonly string[]): number => cut.filter((side) => meansSomething(plainWord(side))).length
+    const [best] = cuts.sort((x, y) => says(y) - says(x))
+    if (best && says(best) > 0) for (const side of best) readJoined(side)
+    else keep(piece.trim())
+  }
+  const read = (written: string, level: number): void => {
+    const [, label = "", names = ""] = LABELLED.exec(written) ?? []
+    if (saysAway(label.replace(/人员$/, ""))) {
+      parsed.away.push(...names.split(/[,，、\s]+/).filter((name) => name !== ""))
+      return
+    }
+    const piece = usualOrder(TAKES_PART.test(label) ? names : written)
+    const word = plainWord(piece)
+    if (word === "" || known(word)) return
+    const separator = SEPARATORS[level]
+    if (separator) for (const part of piece.split(separator)) read(part, level + 1)
+    else readJoined(piece)
+  }
+  read(text, 0)
+  return parsed
+}

@@ -1,0 +1,126 @@
+type KindRules = {
+  /** Names used in files and by people, the usual one first. Compared case-insensitively. */
+  readonly words: readonly [string, ...string[]]
+  /**
+   * A sitting of the whole congress. It needs a notice, papers and name cards, each with an owner.
+   */
+  readonly plenary: boolean
+  /** Everybody who attends has an assigned seat. False: people come and go. */
+  readonly seated: boolean
+  /** How it affects meals: it is one, it takes the time of one, or people can drop in at any time. */
+  readonly meal: "isMeal" | "takesTime" | "dropIn"
+  /** Who sits on the stage unless the seating plan says otherwise. */
+  readonly rostrum: "empty" | "executive" | "presidium" | "chairs"
+  /**
+   * Its place in a session. opens: before all others in the line. line: one after another. debates:
+   * discusses what the last plenary heard and the next one decides.
+   */
+  readonly order: "opens" | "line" | "debates" | "free"
+  /** Whose quorum it needs (lib/day/attendance/rules/quorum.ts). event: that of the body whose event it is. */
+  readonly quorum: "event" | "committee" | "presidium" | "none"
+}
+
+const ORDINARY: Omit<KindRules, "words"> = {
+  plenary: false,
+  seated: true,
+  meal: "takesTime",
+  rostrum: "chairs",
+  order: "free",
+  quorum: "none",
+}
+
+/** 会议类型: the properties of each kind. An office's own kinds are free text and behave like OTHER. */
+const KINDS = {
+  REGISTRATION: { ...ORDINARY, words: ["报到", "签到", "Registration"], seated: false, meal: "dropIn" },
+  PREPARATORY: {
+    ...ORDINARY,
+    words: ["预备会议", "预备会", "Preparatory meeting"],
+    plenary: true,
+    rostrum: "empty",
+    order: "opens",
+    quorum: "event",
+  },
+  PLENARY: {
+    ...ORDINARY,
+    words: ["全体会议", "全会", "大会全体会议", "Plenary", "Plenary meeting"],
+    plenary: true,
+    rostrum: "executive",
+    order: "line",
+    quorum: "event",
+  },
+  PRESIDIUM: {
+    ...ORDINARY,
+    words: ["主席团会议", "主席团会", "Presidium", "Presidium meeting"],
+    rostrum: "presidium",
+    quorum: "presidium",
+    order: "line",
+  },
+  DELEGATION: {
+    ...ORDINARY,
+    words: ["代表团会议", "代表团全体会议", "分团会议", "Delegation meeting"],
+    order: "debates",
+  },
+  STANDING_COMMITTEE: {
+    ...ORDINARY,
+    words: ["常委会会议", "常务委员会会议", "Standing committee meeting"],
+    quorum: "committee",
+  },
+  COMMITTEE: { ...ORDINARY, words: ["专门会议", "专门委员会会议", "Committee", "Committee meeting"] },
+  MEAL: { ...ORDINARY, words: ["用餐", "就餐", "Meal"], meal: "isMeal" },
+  OTHER: { ...ORDINARY, words: ["其他", "其它", "Other"] },
+} as const satisfies Record<string, KindRules>
+
+export type MeetingKind = keyof typeof KINDS
+export const MEETING_KINDS = Object.keys(KINDS).filter(isMeetingKind)
+
+export function isMeetingKind(kind: string): kind is MeetingKind {
+  return Object.hasOwn(KINDS, kind)
+}
+
+/** The properties of a kind. Free text behaves like OTHER. */
+export const kindRules = (kind: string): KindRules => KINDS[isMeetingKind(kind) ? kind : "OTHER"]
+
+/** Whether people must be in their places when it begins. Not for registration and meals, where they come and go. */
+export const beginsTogether = (kind: string): boolean => kindRules(kind).seated && kindRules(kind).meal !== "isMeal"
+
+/** True for 全体会议 and 预备会议. */
+export const isPlenary = ({ kind }: { readonly kind: string }): boolean => kindRules(kind).plenary
+
+/** What files and people call the kinds that are plenary. */
+export const PLENARY_WORDS = MEETING_KINDS.flatMap((kind) => (isPlenary({ kind }) ? kindRules(kind).words : []))
+
+const BY_WORD = new Map(
+  MEETING_KINDS.flatMap((kind) => KINDS[kind].words.map((word): [string, MeetingKind] => [word.toLowerCase(), kind])),
+)
+
+/** What kinds are called besides the usual words: name in lower case → kind (lib/core/meetings/queries/kind-names.ts). */
+export type KindNames = Readonly<Record<string, string>>
+
+/**
+ * The kind named by a text ("全体会议" → PLENARY). `names` take precedence over the usual words. Unknown text is returned
+ * trimmed.
+ */
+export const kindFromWords = (words: string, names: KindNames = {}): string => {
+  const text = words.trim()
+  const name = text.toLowerCase()
+  if (Object.hasOwn(names, name)) return names[name] ?? text
+  return isMeetingKind(text) ? text : (BY_WORD.get(name) ?? text)
+}
+
+/** The kind that a whole title says beyond doubt: 第一次全体会议, 主席团第二次会议, 城关代表团会议. Any other title is OTHER. */
+export function kindOfTitle(title: string): string {
+  const plain = title
+    .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")
+    .replace(/^.{1,20}(?=代表团)/, "")
+  const kind = BY_WORD.get(plain.toLowerCase()) ?? "OTHER"
+  return kindRules(kind).order === "free" ? "OTHER" : kind
+}
+
+/** The name of each kind in the reader's language; see lib/core/meetings/queries/kind-labels.ts. */
+export type KindLabels = Readonly<Record<string, string>>
+
+/**
+ * The usual Chinese name, for the office's files. Free text is returned unchanged. Pages and printouts use KindLabels
+ * instead.
+ */
+export const usualWord = (kind: string): string => (isMeetingKind(kind) ? KINDS[kind].words[0] : kind)

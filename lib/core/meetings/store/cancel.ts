@@ -1,0 +1,41 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import type { CancelMeeting, MeetingRefusal } from "../schema"
+import { rewriteHolds } from "./holds"
+import { keepMeetings } from "./keep"
+import { expectCurrent, openMeetings } from "./open"
+
+const setCancelled = (
+  actor: Actor,
+  ask: CancelMeeting,
+  cancelledAt: Date | null,
+): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal>> => {
+    const opened = await openMeetings(tx, actor, ask.eventId)
+    if (!opened.ok) return opened
+    const found = await expectCurrent(opened.value, ask.meetingId, ask.revision)
+    if (!found.ok) return found
+    const { id, title, revision, cancelled } = found.value
+    if (cancelled === (cancelledAt !== null)) return accept({ revision })
+    await tx.meeting.update({ where: { id }, data: { cancelledAt, revision: { increment: 1 } } })
+    opened.value.wrote([{ ...found.value, cancelled: !cancelled, revision: revision + 1 }])
+    const holds = await rewriteHolds(tx, opened.value, new Set(cancelledAt ? [] : [id]))
+    if (!holds.ok) return holds
+    await writeAudit(tx, actor, {
+      eventId: ask.eventId,
+      action: cancelledAt ? "meeting.cancel" : "meeting.restore",
+      subject: { kind: "meeting", id, title },
+      before: { cancelled },
+      after: { cancelled: !cancelled },
+    })
+    await keepMeetings(tx, actor, opened.value, cancelledAt ? "meeting_cancelled" : "meeting_restored", id)
+    return accept({ revision: revision + 1 })
+  })
+
+/** Cancels a meeting. It stays in the schedule, struck through, and its room becomes free. */
+export const cancelMeeting = (actor: Actor, ask: CancelMeeting, now: Date) => setCancelled(actor, ask, now)
+
+/** Restores a cancelled meeting. Refuses `room_taken` when its room is no longer free. */
+export const restoreMeeting = (actor: Actor, ask: CancelMeeting) => setCancelled(actor, ask, null)

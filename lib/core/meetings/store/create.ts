@@ -1,0 +1,39 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { writtenMeeting } from "../queries/plan"
+import type { CreateMeeting, MeetingRefusal } from "../schema"
+import { rewriteHolds } from "./holds"
+import { keepMeetings } from "./keep"
+import { openMeetings } from "./open"
+import { checkFields, scopeRows } from "./write"
+
+/**
+ * Creates a meeting at the end of the schedule and holds its room. Refuses `room_taken` (by whom, from, until) when the
+ * room is not free, including set-up and clear-away. Returns the id.
+ */
+export const createMeeting = (actor: Actor, ask: CreateMeeting): Promise<Outcome<{ id: string }, MeetingRefusal>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<{ id: string }, MeetingRefusal>> => {
+    const opened = await openMeetings(tx, actor, ask.eventId)
+    if (!opened.ok) return opened
+    const { event, meetings, summary, wrote } = opened.value
+    const checked = await checkFields(opened.value, ask, null)
+    if (!checked.ok) return checked
+    const position = meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1
+    const row = await tx.meeting.create({
+      data: { ...checked.value.data, eventId: event.id, position, scopes: { create: scopeRows(checked.value.items) } },
+    })
+    const made = await writtenMeeting(tx, row)
+    wrote([made])
+    const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
+    if (!holds.ok) return holds
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "meeting.create",
+      subject: { kind: "meeting", id: row.id, title: made.title },
+      after: await summary(made),
+    })
+    await keepMeetings(tx, actor, opened.value, "meeting_created", row.id)
+    return accept({ id: row.id })
+  })

@@ -1,0 +1,33 @@
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { roomInput } from "@/lib/core/venues/schema"
+import { openVenues } from "@/lib/core/venues/store/open"
+import { type RoomRefusal, writeRoom } from "@/lib/core/venues/store/room"
+import type { UnknownRoom } from "../rules/exchange/match-rooms"
+
+/** The default layout of a new room. */
+const LAYOUT = "课桌式"
+
+/**
+ * Creates the rooms the user chose to create. Returns their ids by the key of the choice. The actor must be allowed to
+ * edit venues.
+ */
+export async function makeRooms(
+  tx: Tx,
+  actor: Actor,
+  unknown: readonly UnknownRoom[],
+): Promise<Outcome<ReadonlyMap<string, string>, RoomRefusal>> {
+  const ids = new Map<string, string>()
+  const wanted = unknown.flatMap(({ key, name, choice }) => (choice?.kind === "new" ? [{ key, name, ...choice }] : []))
+  if (wanted.length === 0) return accept(ids)
+  const opened = await openVenues(tx, actor)
+  if (!opened.ok) return opened
+  for (const { key, name, venueId, capacity } of wanted) {
+    const ask = roomInput.parse({ venueId, name: name.slice(0, 60), layouts: [{ layout: LAYOUT, capacity }] })
+    const room = await writeRoom(tx, actor, ask)
+    if (!room.ok) return room
+    ids.set(key, room.value.id)
+  }
+  return accept(ids)
+}

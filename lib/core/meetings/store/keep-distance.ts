@@ -1,0 +1,21 @@
+import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
+import type { Tx } from "@/lib/platform/db"
+import type { Opened } from "./open"
+
+/**
+ * Moves the deadlines of unfinished tasks with their meetings: what was due fourteen hours before one still is. Every change of a
+ * meeting's time calls this, also an import and an undo.
+ */
+export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: Opened): Promise<void> {
+  const earlier = new Map(takeEarlier().map((meeting) => [meeting.id, meeting]))
+  // Calendars take a cancellation, and its end, only with a higher revision.
+  const turned = meetings.flatMap(({ id, cancelled }) => (earlier.get(id)?.cancelled === !cancelled ? id : []))
+  if (turned.length > 0)
+    await tx.task.updateMany({
+      where: { meetingId: { in: turned }, status: { not: "DONE" } },
+      data: { revision: { increment: 1 } },
+    })
+  const retimed = meetings.some(({ id, from, to }) => earlier.get(id)?.from !== from || earlier.get(id)?.to !== to)
+  if (retimed || turned.length > 0 || meetings.length !== earlier.size)
+    await recountLeadTimes(tx, event, { earlier: [...earlier.values()], now: meetings })
+}

@@ -1,0 +1,76 @@
+import { toMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { type Passing, passingRoles, type Role } from "@/lib/core/contracts/roles"
+import type { Absence, OnChange } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import type { Participant } from "@/lib/core/people/schema"
+import { holdsRole, mentions, NAMED_ROLES, type NamedRole, namedFor, textsOfRole } from "../rules/named-roles"
+import { resolveScope } from "../rules/resolve"
+import type { MeetingPlan } from "../schema"
+import { standInAt } from "./stand-in"
+
+const say = wordsOf("meetings")
+
+function placeOf(key: string): { role: NamedRole; meetingId: string } {
+  const [role, meetingId = ""] = key.split(" ")
+  return { role: role === "CHAIR" ? role : "SPEAK", meetingId }
+}
+
+/** Successors come to the meeting anyway. First for the chair are those who share it, for a speaker colleagues of the same unit. */
+function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, people: readonly Participant[]): Role {
+  const { person, substitute } = absence
+  const chairs = resolveScope(meeting.scopes, people, ["CHAIR"])
+  const there = resolveScope(meeting.scopes, people, ["ATTEND", "CHAIR"])
+  const named = namedFor(meeting, role)
+  const free = absence
+    .others(meeting)
+    .filter((other) => other === substitute || there.has(other.id))
+    .filter(({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)))
+  const near = free.filter(({ id, unit }) => (role === "CHAIR" ? chairs.has(id) : unit !== "" && unit === person.unit))
+  const items = meeting.agenda.filter(({ speaker }) => mentions(speaker, person.name, people)).map(({ title }) => title)
+  return {
+    key: `${role} ${meeting.id}`,
+    name: say((t, locale) =>
+      role === "SPEAK" && items.length > 0
+        ? t("onChange.speakerOf", { title: meeting.title, items: listed(items, locale) })
+        : t(`onChange.${role}`, { title: meeting.title }),
+    ),
+    successors: [...new Set([...near, ...free])],
+    memo: { inScope: named.includes(person.id), texts: textsOfRole(meeting, role) },
+  }
+}
+
+function withPassing(meeting: MeetingPlan, { key, from, to }: Passing): MeetingPlan {
+  const { role } = placeOf(key)
+  if (!from || !to || from.id === to.id) return meeting
+  const scopes = namedFor(meeting, role).includes(from.id)
+    ? meeting.scopes.map((item) =>
+        item.role === role && item.participationId === from.id ? { ...item, participationId: to.id } : item,
+      )
+    : [...meeting.scopes, { role, kind: "PERSON" as const, ref: "", participationId: to.id }]
+  return { ...meeting, scopes }
+}
+
+/** Who chairs and who speaks. */
+const roles = passingRoles({
+  title: () => say((t) => t("onChange.title")),
+  page: "schedule",
+  beforeSeats: true,
+  byName: true,
+  held: async (absence, { before, after, now }) =>
+    before.meetings
+      .filter((meeting) => !meeting.cancelled && (meeting.to ?? Infinity) > toMinutes(now) && absence.covers(meeting))
+      .flatMap((meeting) =>
+        NAMED_ROLES.filter((role) => holdsRole(meeting, role, absence.person, before.participants)).map((role) =>
+          roleAt(meeting, role, absence, after.participants),
+        ),
+      ),
+  recast: ({ after }, passings) =>
+    after.meetings.flatMap((meeting) => {
+      const own = passings.filter(({ key }) => placeOf(key).meetingId === meeting.id)
+      return own.length === 0 ? [] : own.reduce(withPassing, meeting)
+    }),
+  pass: (writing, passing) => standInAt(writing, placeOf(passing.key).meetingId, placeOf(passing.key).role, passing),
+})
+
+export const onChange = { roles } satisfies OnChange

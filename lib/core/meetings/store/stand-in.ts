@@ -1,0 +1,67 @@
+import { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Passing } from "@/lib/core/contracts/roles"
+import type { Writing } from "@/lib/core/contracts/change"
+import { writtenMeeting } from "../queries/plan"
+import { mentions, type NamedRole, namedFor, textsOfRole, withName } from "../rules/named-roles"
+import { summaryChanges } from "../rules/summary"
+import { openMeetings } from "./open"
+
+/** Whether the scope named the first holder, and the words of the role as they were. */
+const firstHolder = z.object({ inScope: z.boolean(), texts: z.array(z.string()) }).default({ inScope: true, texts: [] })
+
+/**
+ * Puts one person in the place of another who chairs or speaks at a meeting: in its scope, and with name and post in its words.
+ * A successor always comes into the scope, so that their own page shows the role. False: `from` does not have the role.
+ */
+export async function standInAt(
+  { tx, actor, event }: Writing,
+  meetingId: string,
+  role: NamedRole,
+  { from, to, back, memo }: Passing,
+): Promise<Outcome<boolean>> {
+  const opened = await openMeetings(tx, actor, event.id)
+  if (!opened.ok) return opened
+  const before = opened.value.find(meetingId)
+  if (!before || !from || !to) return accept(false)
+  const { participants: people } = await opened.value.roster()
+  const first = firstHolder.parse(memo)
+  const postOf = (id: string): string => people.find((person) => person.id === id)?.post ?? ""
+  const reworded = (text: string, at: number): string => {
+    if (!mentions(text, from.name, people)) return text
+    const was = back ? first.texts[at] : undefined
+    if (was !== undefined && mentions(was, to.name, people)) return was
+    if (was === text) return text
+    const renamed = withName(text, from.name, to.name, people)
+    return postOf(from.id) === "" ? renamed : renamed.replace(postOf(from.id), () => postOf(to.id)).trim()
+  }
+  const old = textsOfRole(before, role)
+  const texts = old.map(reworded)
+  const inScope = namedFor(before, role).includes(from.id)
+  if (!inScope && texts.every((text, at) => text === old[at])) return accept(false)
+  const where = { meetingId, role, participationId: from.id }
+  if (back && !first.inScope) await tx.meetingScope.deleteMany({ where })
+  else if (inScope) await tx.meetingScope.updateMany({ where, data: { participationId: to.id } })
+  else if (!back && from.id !== to.id)
+    await tx.meetingScope.create({
+      data: { ...where, kind: "PERSON", participationId: to.id, position: before.scopes.length },
+    })
+  const items =
+    role === "SPEAK" ? await tx.agendaItem.findMany({ where: { meetingId }, orderBy: { position: "asc" } }) : []
+  for (const [at, { id, speaker }] of items.entries())
+    if (speaker !== texts[at]) await tx.agendaItem.update({ where: { id }, data: { speaker: texts[at] } })
+  const row = await tx.meeting.update({
+    where: { id: meetingId },
+    data: { chairText: role === "CHAIR" ? texts[0] : undefined, revision: { increment: 1 } },
+  })
+  const after = await writtenMeeting(tx, row)
+  opened.value.wrote([after])
+  await writeAudit(tx, actor, {
+    eventId: event.id,
+    action: "meeting.update",
+    subject: { kind: "meeting", id: meetingId, title: before.title },
+    ...summaryChanges(await opened.value.summary(before), await opened.value.summary(after)),
+  })
+  return accept(true)
+}

@@ -1,0 +1,49 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { writtenMeeting } from "../queries/plan"
+import { summaryChanges } from "../rules/summary"
+import type { MeetingRefusal, UpdateMeeting } from "../schema"
+import { rewriteHolds } from "./holds"
+import { keepMeetings } from "./keep"
+import { expectCurrent, openMeetings } from "./open"
+import { checkFields, scopeRows } from "./write"
+
+/**
+ * Saves the form of a meeting. Refuses `meeting_changed_meanwhile` for an outdated form, and `room_taken` when a new
+ * time or room is not free. A conflict that existed before does not prevent other changes.
+ */
+export const updateMeeting = (
+  actor: Actor,
+  ask: UpdateMeeting,
+): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal>> => {
+    const opened = await openMeetings(tx, actor, ask.eventId)
+    if (!opened.ok) return opened
+    const { event, summary, wrote } = opened.value
+    const found = await expectCurrent(opened.value, ask.meetingId, ask.revision)
+    if (!found.ok) return found
+    const before = found.value
+    const checked = await checkFields(opened.value, ask, before.id)
+    if (!checked.ok) return checked
+    const { data, from, to, items } = checked.value
+    await tx.meetingScope.deleteMany({ where: { meetingId: before.id } })
+    const row = await tx.meeting.update({
+      where: { id: before.id },
+      data: { ...data, revision: { increment: 1 }, scopes: { create: scopeRows(items) } },
+    })
+    const after = await writtenMeeting(tx, row)
+    wrote([after])
+    const booked = before.from !== from || before.to !== to || before.roomId !== data.roomId
+    const holds = await rewriteHolds(tx, opened.value, new Set(booked ? [row.id] : []))
+    if (!holds.ok) return holds
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "meeting.update",
+      subject: { kind: "meeting", id: row.id, title: after.title },
+      ...summaryChanges(await summary(before), await summary(after)),
+    })
+    await keepMeetings(tx, actor, opened.value, "meeting_changed", row.id)
+    return accept({ revision: after.revision })
+  })

@@ -1,0 +1,133 @@
+import { z } from "zod"
+import { linkPath } from "@/lib/core/accounts/rules/link-token"
+import { openChannels, storedChannels } from "@/lib/core/channels/queries"
+import { causeAndWords, smsSegments } from "@/lib/core/channels/rules"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
+import type { SendingChannel } from "@/lib/kernel/channels"
+import { SENDING_CHANNELS } from "@/lib/kernel/channels"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { pick } from "@/lib/kernel/pick"
+import { baseUrl } from "@/lib/platform/base-url"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { maySendNotices } from "../policy"
+import { noticeRound } from "../rules/mail-key"
+import { ownPageMark } from "../rules/own-page"
+import { UNDO_SECONDS } from "../rules/retry"
+import { mailPayload } from "../schema"
+export const DELIVERY_STATES = ["waiting", "accepted", "delivered", "read", "passed", "failed"] as const
+type State = (typeof DELIVERY_STATES)[number]
+
+/** `read`: the vendor says so, or the person has opened their page since. `passed`: it failed, and went on by another channel. */
+const STATE = Prisma.sql`CASE WHEN "failedAt" IS NOT NULL THEN CASE WHEN fallback = '{}' THEN 'failed' ELSE 'passed' END WHEN "sentAt" IS NULL THEN 'waiting'
+  WHEN "readAt" IS NOT NULL OR EXISTS (SELECT FROM "PersonalLink" WHERE "participationId" = payload->>'pageOf' AND "lastOpenedAt" >= "sentAt") THEN 'read'
+  WHEN "deliveredAt" IS NOT NULL THEN 'delivered' ELSE 'accepted' END`
+const ROUNDS = 30
+const SHOWN = 50
+
+/** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
+export async function roundSummary(tx: Tx, round: string, name = "") {
+  const { sign = "", price = 0 } = (await openChannels(tx)).get("sms") ?? {}
+  const address = baseUrl() + linkPath("*".repeat(43))
+  const rows = (
+    await tx.outboxMessage.findMany({
+      where: { round },
+      select: { channel: true, fallback: true, failedAt: true, sentAt: true, payload: true },
+      orderBy: { number: "asc" },
+    })
+  ).map((row) => {
+    const { text, short, pageOf = "", name: to } = mailPayload.parse(row.payload)
+    const shown = (words: string | null = null) => words?.replaceAll(ownPageMark(pageOf), address) ?? ""
+    return {
+      ...row,
+      channel: z.enum(SENDING_CHANNELS).parse(row.channel),
+      name: to,
+      text: shown(row.channel === "mail" ? text : short),
+      segments: smsSegments(shown(short).length, sign),
+    }
+  })
+  const segmentsOf = (some: typeof rows): number => some.reduce((sum, row) => sum + row.segments, 0)
+  const segments = segmentsOf(rows.filter(({ channel }) => channel === "sms"))
+  const perhaps = segmentsOf(
+    rows.filter(({ fallback, failedAt, sentAt }) => !failedAt && !sentAt && fallback.includes("sms")),
+  )
+  const byChannel = [...groupedBy(rows, ({ channel }) => channel)]
+  const examples = [...new Set([...byChannel.flatMap(([, own]) => own.slice(0, 1)), ...rows])]
+    .filter((row) => row.name.includes(name))
+    .slice(0, 5)
+  return {
+    channels: byChannel.map(([channel, own]) => ({ channel, count: own.length })),
+    sms: { segments, yuan: (segments * price).toFixed(2), most: ((segments + perhaps) * price).toFixed(2) },
+    examples: examples.map((row) => pick(row, ["channel", "name", "text"])),
+  }
+}
+export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
+
+/** The latest rounds of an event, and of the one asked for its messages, failures first. Null unless the actor sends notices. */
+export async function deliveriesFor(actor: Actor, eventId: string, ask: { round: string; search: string }) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !maySendNotices(actor, access.membership)) return null
+  const rounds = await db().$queryRaw<
+    {
+      round: string
+      title: string
+      at: Date
+      nextAt: Date | null
+      paused: boolean
+      urgentBy: string | null
+      count: number
+    }[]
+  >`
+    SELECT round, max(payload->>'subject') AS title, min("createdAt") AS at, bool_or(paused) AS paused, max("urgentBy") AS "urgentBy", count(*) FILTER (WHERE "failedAt" IS NULL OR fallback = '{}')::int AS count,
+      min("nextTryAt") FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) AS "nextAt"
+    FROM "OutboxMessage" WHERE payload->>'eventId' = ${eventId} AND round <> '' GROUP BY round
+    ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC, round DESC LIMIT ${ROUNDS}`
+  const shown = rounds.find(({ round }) => round === ask.round) ?? rounds[0]
+  const own = Prisma.sql`FROM "OutboxMessage" WHERE round = ${shown?.round ?? "-"} AND payload->>'eventId' = ${eventId}`
+  const [counts, messages, channels] = await Promise.all([
+    db().$queryRaw<
+      { channel: SendingChannel; state: State; count: number }[]
+    >`SELECT channel, ${STATE} AS state, count(*)::int ${own} GROUP BY 1, 2 ORDER BY 1`,
+    db().$queryRaw<{ id: string; name: string; channel: SendingChannel; state: State; lastError: string | null }[]>`
+      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${own} AND position(${ask.search} IN payload->>'name') > 0
+      ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${SHOWN}`,
+    storedChannels(),
+  ])
+  return {
+    ...access,
+    rounds,
+    shown,
+    counts,
+    messages,
+    down: channels.flatMap(({ kind, downSince, lastError }) =>
+      downSince ? { kind, downSince, cause: causeAndWords(lastError).cause } : [],
+    ),
+  }
+}
+
+/** The actor's newest notice, if its messages are still held back, and for how many seconds. */
+export async function undoableNotice(actor: Actor, eventId: string, now: Date) {
+  const where = {
+    eventId,
+    kind: "EXPLICIT" as const,
+    authorId: actorId(actor),
+    createdAt: { gt: new Date(now.getTime() - UNDO_SECONDS * 1000) },
+  }
+  const notice = await db().notice.findFirst({ where, orderBy: { id: "desc" } })
+  const waiting =
+    notice &&
+    (await db().outboxMessage.findFirst({
+      where: { round: noticeRound(notice.id), nextTryAt: { gt: now }, takenAt: null, failedAt: null },
+    }))
+  return (
+    notice &&
+    waiting && {
+      title: notice.title,
+      round: waiting.round,
+      seconds: UNDO_SECONDS - Math.floor((now.getTime() - notice.createdAt.getTime()) / 1000),
+    }
+  )
+}

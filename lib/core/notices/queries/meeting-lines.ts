@@ -1,0 +1,44 @@
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { listed } from "@/lib/kernel/listed"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import { maySendNotices } from "../policy"
+import { receiptLines } from "./receipts"
+
+const NAMED = 3
+
+/** How far the notice has got among the people of this meeting. It is done when all have answered. */
+export async function meetingLines(
+  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { plan }: PlanPart,
+): Promise<MeetingLine[]> {
+  const t = wordsFor(locale, "notices.onPage")
+  const invited = resolveScope(meeting.scopes, plan.participants, SEATED_ROLES)
+  const sent = (await receiptLines(db(), event.id, null)).filter(({ participationId }) => invited.has(participationId))
+  const silent = sent.filter(({ standing }) => isOpen(standing))
+  const line = { stage: "before", order: 30, area: "notice", label: t("notice"), says: ["receipts_open"] } as const
+  const action = (label: string, page: string): MeetingLine["action"] =>
+    maySendNotices(actor, membership) ? { label, href: `/events/${event.id}/${page}` } : null
+  // The notice of a small meeting is sent from its own page.
+  const send = isSmallMeeting(event) ? null : action(t("send"), "publish")
+  if (sent.length === 0) return [{ ...line, text: t("unsent"), state: "open", action: send }]
+  if (silent.length === 0)
+    return [
+      { ...line, text: t("answered", { count: sent.length }), state: "done", action: action(t("receipts"), "notices") },
+    ]
+  const text = t("silent", {
+    answered: sent.length - silent.length,
+    names: listed(
+      silent.slice(0, NAMED).map(({ name }) => name),
+      locale,
+    ),
+    more: silent.length > NAMED ? silent.length : 0,
+    unreached: silent.filter(({ reach }) => reach === "none").length,
+  })
+  return [{ ...line, text, state: "attention", action: action(t("call"), "notices/calls") }]
+}

@@ -1,0 +1,212 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { db, type Tx } from "@/lib/platform/db"
+import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { isOpen, mayBeRepresented, type Standing, standingOf } from "@/lib/core/presence/rules/answer"
+import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
+import type { Reach } from "../rules/reach"
+import { type GroupTally, tallyByGroup } from "../rules/tally"
+
+export type ReceiptRow = {
+  recipientId: string
+  /** The answer, for deciding on it; null without one. */
+  presenceId: string | null
+  noticeId: string
+  noticeTitle: string
+  /** The published version the notice is about; null for other notices. */
+  noticeVersion: number | null
+  answerBy: Date | null
+  participationId: string
+  name: string
+  category: string
+  /** Whether they may send somebody else. */
+  represented: boolean
+  duty: string
+  rank: number | null
+  unit: string
+  groupId: string | null
+  groupName: string
+  readAt: Date | null
+  reach: Reach
+  /** Whether they said that they know of it, and did not only look. */
+  acknowledged: boolean
+  answer: AnswerState
+  answeredAt: Date | null
+  answeredVersion: number | null
+  /** The user who entered an answer given by telephone. */
+  enteredBy: string | null
+  reason: string
+  substituteName: string
+  substitutePost: string
+  substitutePhone: string
+  decision: DecisionState
+  decidedByName: string | null
+  decisionNote: string
+  standing: Standing
+  /** "" for an actor who may not see personal data. */
+  phone: string
+}
+
+/** `askedMeetingId`: the meeting the notice asks about, if it asks about one. */
+type Raw = Omit<ReceiptRow, "standing" | "represented"> & { askedMeetingId: string | null }
+
+/**
+ * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
+ * same: the event, a meeting, or what only this notice asks.
+ */
+export const saidAbout = Prisma.sql`said."participationId" = r."participationId" AND said."endedAt" IS NULL AND CASE n."asksAbout"
+  WHEN 'EVENT' THEN said."meetingId" IS NULL AND said."noticeId" IS NULL AND said."from" IS NULL
+  WHEN 'MEETING' THEN said."meetingId" = n."meetingId"
+  ELSE said."noticeId" = n.id END`
+
+const OPENED_SINCE = Prisma.sql`EXISTS (SELECT 1 FROM "PersonalLink" page
+  WHERE page."participationId" = r."participationId" AND page."lastOpenedAt" >= n."createdAt")`
+
+/** SQL: how notice `n` reached its recipient `r` (rules/reach.ts). */
+export const REACH = Prisma.sql`CASE
+  WHEN r."readAt" IS NOT NULL OR ${OPENED_SINCE} THEN 'seen'
+  WHEN r."mailedAt" IS NOT NULL THEN 'mailed' ELSE 'none' END`
+
+/** SQL: they answered since the notice, pressed 已知悉 for its version, or were told by telephone, which needs no page. */
+const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) OR r."readAt" IS NOT NULL AND (NOT ${OPENED_SINCE}
+  OR EXISTS (SELECT 1 FROM "PersonalLink" page WHERE page."participationId" = r."participationId" AND page."seenVersion" >= r.number)))`
+
+/** The columns of an answer as a receipt shows them. */
+export const ANSWER_COLUMNS = Prisma.sql`said.id AS "presenceId", coalesce(said.answer::text, 'NONE') AS answer,
+  said."saidAt" AS "answeredAt", coalesce(said.reason, '') AS reason,
+  coalesce(said."substituteName", '') AS "substituteName", coalesce(said."substitutePost", '') AS "substitutePost",
+  coalesce(said."substitutePhone", '') AS "substitutePhone", said.decision::text,
+  coalesce(said."decisionNote", '') AS "decisionNote"`
+
+/** SQL: the copies `r` of a notice `n`, or everybody's latest about the plan with its version's `number`, and the answer `said`. */
+export const answeredCopies = (eventId: string, noticeId: string | null, only?: readonly string[]) => Prisma.sql`(
+    SELECT DISTINCT ON (r."participationId") r.id, r."noticeId", r."participationId", r."readAt", r."mailedAt", v.number
+    FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
+    WHERE n."eventId" = ${eventId} AND ${noticeId === null ? Prisma.sql`n.kind = 'PUBLISHED'` : Prisma.sql`n.id = ${noticeId}`}
+      ${only ? Prisma.sql`AND r."participationId" = ANY(${only})` : Prisma.empty}
+    ORDER BY r."participationId", v.number DESC) r
+  JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "Presence" said ON ${saidAbout}`
+
+/** The same with place `pa`, person `p` and group `g`. */
+const copiesOf: typeof answeredCopies = (...which) => Prisma.sql`${answeredCopies(...which)}
+  JOIN "Participation" pa ON pa.id = r."participationId" JOIN "Person" p ON p.id = pa."personId"
+  LEFT JOIN "Group" g ON g.id = pa."groupId"`
+const IN_ORDER = Prisma.sql`ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa.category, pa."listNumber", r."participationId"`
+const LINE_COLUMNS = Prisma.sql`r."participationId", p.name, pa."groupId", coalesce(g.name, '') AS "groupName", ${REACH} AS reach,
+  ${ACKNOWLEDGED} AS acknowledged,
+  CASE WHEN n."asksAbout" = 'MEETING' THEN n."meetingId" END AS "askedMeetingId"`
+
+/** Of `receiptRows` only what thousands are counted and searched by. Callers check permissions. */
+export async function receiptLines(tx: Tx, eventId: string, noticeId: string | null) {
+  type Line = Answered & Pick<Raw, "name" | "groupId" | "groupName" | "reach" | "acknowledged" | "askedMeetingId">
+  const [found] = await tx.$queryRaw<{ lines: string | null }[]>`
+    SELECT json_agg(line)::text AS lines FROM (
+      SELECT ${LINE_COLUMNS}, coalesce(said.answer::text, 'NONE') AS answer, said.decision
+      FROM ${copiesOf(eventId, noticeId)} ${IN_ORDER}) line`
+  const lines: Line[] = JSON.parse(found?.lines ?? "[]")
+  const standingIn = await standings(tx, eventId, lines[0]?.askedMeetingId ?? null)
+  return lines.map((line) => Object.assign(line, { standing: standingIn(line) }))
+}
+
+/**
+ * Receipts by group and list number. `noticeId` null: for the published plan, from the latest notice each person got.
+ * `only`: of these participations. Callers check permissions.
+ */
+export async function receiptRows(
+  tx: Tx,
+  eventId: string,
+  noticeId: string | null,
+  phones: boolean,
+  only?: readonly string[],
+): Promise<ReceiptRow[]> {
+  const rows = await tx.$queryRaw<Raw[]>`
+    SELECT ${LINE_COLUMNS}, ${ANSWER_COLUMNS}, r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
+      r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, p.unit, r."readAt",
+      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone
+    FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
+  const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
+  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, bodyId: true } })
+  return rows.map(({ phone, askedMeetingId: _, ...row }) => ({
+    ...row,
+    represented: mayBeRepresented(row.category, event ?? undefined),
+    standing: standingIn(row),
+    phone: phones ? phone : "",
+    substitutePhone: phones ? row.substitutePhone : "",
+  }))
+}
+
+type Answered = { participationId: string; answer: AnswerState; decision: DecisionState }
+
+/** How people stand to a notice. Who is away from its meeting for another reason is not asked about it again. */
+async function standings(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => Standing> {
+  if (meetingId === null) return standingOf
+  const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: { startsAt: true } })
+  const occasion = { meetingId, startsAt: meeting?.startsAt ?? null }
+  const presence = await presenceOf(eventId, tx)
+  return (row) => awayFrom(presence, row.participationId, occasion)?.standing ?? standingOf(row)
+}
+
+/** Tells of a recipient whether a notice is settled by what they have said before. `meetingId`: the meeting it asks about. */
+export async function whoHasAnswered(tx: Tx, eventId: string, noticeId: string, meetingId: string | null) {
+  const rows = await tx.$queryRaw<Answered[]>`
+    SELECT r."participationId", said.answer::text, said.decision::text FROM "Notice" n
+    JOIN "NoticeRecipient" r ON r."noticeId" = n.id JOIN "Presence" said ON ${saidAbout} WHERE n.id = ${noticeId}`
+  const receipts = new Map(rows.map((row) => [row.participationId, row]))
+  const standingIn = await standings(tx, eventId, meetingId)
+  return (participationId: string): boolean =>
+    !isOpen(standingIn(receipts.get(participationId) ?? { participationId, answer: "NONE", decision: null }))
+}
+
+type Counted = { groupId: string | null; name: string; answer: AnswerState; decision: DecisionState; count: number }
+
+/**
+ * The answers to the published plan, counted for each group in its order: what receiptRows would list person by person.
+ * Callers check permissions.
+ */
+export async function receiptTallies(eventId: string): Promise<(GroupTally & { name: string })[]> {
+  const rows = await db().$queryRaw<Counted[]>`
+    SELECT pa."groupId", coalesce(g.name, '') AS name, coalesce(said.answer::text, 'NONE') AS answer,
+      said.decision::text, count(*)::int AS count
+    FROM ${copiesOf(eventId, null)}
+    GROUP BY pa."groupId", g.id, said.answer, said.decision
+    ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa."groupId"`
+  const names = new Map(rows.map(({ groupId, name }) => [groupId, name]))
+  const tallies = tallyByGroup(rows.map((row) => ({ ...row, standing: standingOf(row) })))
+  return tallies.map((tally) => ({ ...tally, name: names.get(tally.groupId) ?? "" }))
+}
+
+/**
+ * The receipts of one notice (null: of the published plan). Null when the event or notice does not exist or the actor
+ * may not see it.
+ */
+export async function receiptsFor(
+  actor: Actor,
+  eventId: string,
+  noticeId: string | null,
+  only?: readonly string[],
+): Promise<ReceiptRow[] | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadPresence(actor)) return null
+  if (noticeId !== null) {
+    const notice = await db().notice.findFirst({ where: { id: noticeId, eventId }, select: { id: true } })
+    if (!notice) return null
+  }
+  const rows = await receiptRows(db(), eventId, noticeId, maySeePersonalData(actor, access.membership), only)
+  const withheld = withheldReasons(actor, access.membership)
+  return rows.map((row) => Object.assign(row, withheld))
+}
+
+/** By participation id, whether the latest notice that somebody was sent has reached them. Callers check permissions. */
+export async function reachedIn(tx: Tx, eventId: string): Promise<Map<string, boolean>> {
+  const rows = await tx.$queryRaw<{ id: string; reach: Reach }[]>`
+    SELECT r."participationId" AS id, ${REACH} AS reach FROM (
+      SELECT DISTINCT ON (r."participationId") r."participationId", r."noticeId", r."readAt", r."mailedAt"
+      FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id WHERE n."eventId" = ${eventId}
+      ORDER BY r."participationId", n."createdAt" DESC, n.id DESC) r
+    JOIN "Notice" n ON n.id = r."noticeId"`
+  return new Map(rows.map(({ id, reach }) => [id, reach !== "none"]))
+}

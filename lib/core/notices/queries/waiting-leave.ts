@@ -1,0 +1,83 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { clauses } from "@/lib/kernel/listed"
+import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { leaveMarks } from "@/lib/core/presence/queries/leave-rules"
+import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
+import { leaveWords } from "../rules/leave-words"
+import { decidePresence } from "../store/decide"
+
+type Request = {
+  id: string
+  eventId: string
+  name: string
+  answer: string
+  reason: string
+  substituteName: string
+  saidById: string
+  meetingId: string | null
+  meeting: string | null
+  startsAt: Date | null
+  from: Date | null
+  to: Date | null
+}
+
+/** Requests for leave or a substitute that this user can approve as they stand. */
+export const waitingLeave: Waiting = async (ask) => {
+  const eventIds = idsWhere(ask.events, ({ membership }) => mayDecidePresence(ask.actor, membership))
+  if (eventIds.length === 0) return []
+  const requests = await db().$queryRaw<Request[]>`
+    SELECT p.id, pa."eventId", person.name, p.answer::text, p.reason, p."substituteName", p."saidById", p."meetingId",
+      m.title AS meeting, m."startsAt", p."from", p."to"
+    FROM "Presence" p JOIN "Participation" pa ON pa.id = p."participationId" JOIN "Person" person ON person.id = pa."personId"
+      LEFT JOIN "Meeting" m ON m.id = p."meetingId"
+    WHERE p.decision = 'PENDING' AND p."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
+    ORDER BY p."saidAt", p.id`
+  const byEvent = [...groupedBy(requests, ({ eventId }) => eventId)]
+  return (await Promise.all(byEvent.map(([eventId, rows]) => itemsOf(ask, eventId, rows)))).flat()
+}
+
+async function itemsOf(ask: WaitingAsk, eventId: string, requests: readonly Request[]): Promise<WaitingItem[]> {
+  const { actor, now, locale } = ask
+  const event = (await eventFor(actor, eventId))?.event
+  if (!event) return []
+  const marks = await leaveMarks(event)
+  const t = wordsFor(locale, "notices")
+  const mayApprove = ({ id, saidById }: Request): boolean => {
+    const { awaitsHead, approver } = marks.get(id) ?? {}
+    if (awaitsHead || (event.settings.leaveNeedsSecondPerson && saidById === actor.id)) return false
+    return !approver || approver.id === actor.id || approver.id === saidById
+  }
+  return requests.filter(mayApprove).map((request) => {
+    const { id, name, reason, substituteName: substitute } = request
+    const scope = partOf(scopeOf(request))
+    const part = scope ? leaveWords(scope, request.meeting ?? "", t, event.zone, locale) : t("toDo.wholeEvent")
+    const { late, unlisted } = marks.get(id) ?? {}
+    return {
+      code: "leave_to_decide",
+      id,
+      due: request.startsAt ?? request.from ?? eventIn(ask.events, eventId).due,
+      kind: t("toDo.leave"),
+      sentence:
+        request.answer === "SUBSTITUTE"
+          ? t("toDo.asksSubstitute", { name, substitute })
+          : t("toDo.asksLeave", { name, part }),
+      detail: clauses(
+        [reason && t("toDo.reason", { reason }), late ? t("toDo.late") : "", unlisted ? t("toDo.unlisted") : ""],
+        locale,
+      ),
+      href: `/events/${eventId}/notices`,
+      button: t("toDo.approve"),
+      marks: "notices",
+      eventId,
+      press: {
+        done: t("toDo.approved"),
+        settle: () => decidePresence(actor, id, { decision: "APPROVED", note: "" }, now),
+      },
+    }
+  })
+}

@@ -1,0 +1,81 @@
+import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { limitSettings } from "@/lib/core/events/schema/limits"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAndTime, dayOf, daysLater, instantOf } from "@/lib/kernel/zoned"
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { lastDayOfNotice } from "@/lib/core/office/rules/deadline"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { maySendNotices } from "../policy"
+import { GIVEN_UP } from "./notices"
+import { waitingLeave } from "./waiting-leave"
+
+/** A notice period is listed from so many days before it runs out. */
+const DAYS_AHEAD = 7
+/** A failed message is listed for so many days. */
+const FAILED_DAYS = 30
+
+type Unannounced = { eventId: string; kind: string; limits: unknown; meetingId: string; startsAt: Date }
+
+/** Events and meetings of which nobody was told, and whose notice period runs out. */
+const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
+  const eventIds = idsWhere(events, (e) => e.endsOn >= dayOf(now, e.zone) && maySendNotices(actor, e.membership))
+  if (eventIds.length === 0) return []
+  const rows = await db().$queryRaw<Unannounced[]>`
+    SELECT e.id AS "eventId", e.kind, e.settings->'limits' AS limits, first.id AS "meetingId", first."startsAt"
+    FROM "Event" e, LATERAL (SELECT id, "startsAt" FROM "Meeting"
+      WHERE "eventId" = e.id AND "cancelledAt" IS NULL AND "startsAt" IS NOT NULL ORDER BY "startsAt" LIMIT 1) first
+    WHERE e.id = ANY(${eventIds}) AND first."startsAt" > ${now} AND NOT EXISTS (SELECT FROM "Notice" WHERE "eventId" = e.id)`
+  const t = wordsFor(locale, "notices")
+  return rows.flatMap(({ eventId, kind, limits, meetingId, startsAt }): WaitingItem[] => {
+    const { zone } = eventIn(events, eventId)
+    const { noticeDays, noticeMonths } = limitSettings.parse(limits ?? {})
+    const lastDay = lastDayOfNotice(dayOf(startsAt, zone), noticeDays, noticeMonths)
+    if (lastDay > dayAfter(dayOf(now, zone), DAYS_AHEAD)) return []
+    const lastMinute = instantOf(lastDay, "23:59", zone) ?? startsAt
+    return [
+      {
+        code: "notice_due",
+        id: eventId,
+        due: new Date(Math.min(+lastMinute, +startsAt)),
+        kind: t("toDo.notice"),
+        sentence: t("toDo.notSent"),
+        detail: t("toDo.begins", { time: dayAndTime(startsAt, zone, locale) }),
+        href: kind === "meeting" ? `/meetings/${meetingId}` : `/events/${eventId}/publish`,
+        button: t("toDo.open"),
+        marks: "publish",
+        eventId,
+      },
+    ]
+  })
+}
+
+/** Messages that were given up on every channel, until their event is over. */
+const failedDeliveries: Waiting = async ({ actor, now, locale, zone, events }) => {
+  const eventIds = idsWhere(events, (e) => e.endsOn >= dayOf(now, e.zone) && maySendNotices(actor, e.membership))
+  if (eventIds.length === 0) return []
+  const failed = await db().outboxMessage.findMany({
+    where: { ...GIVEN_UP, failedAt: { gt: daysLater(now, -FAILED_DAYS, zone) } },
+    select: { id: true },
+  })
+  if (failed.length === 0) return []
+  const rows = await db().$queryRaw<{ eventId: string; count: number }[]>`
+    SELECT payload->>'eventId' AS "eventId", count(*)::int FROM "OutboxMessage"
+    WHERE id = ANY(${failed.map(({ id }) => id)}) AND payload->>'eventId' = ANY(${eventIds}) GROUP BY 1`
+  const t = wordsFor(locale, "notices")
+  return rows.map(({ eventId, count }) => ({
+    code: "deliveries_failed",
+    id: eventId,
+    due: now,
+    kind: t("toDo.notice"),
+    sentence: t("toDo.failed", { count }),
+    detail: t("toDo.failedDetail"),
+    href: `/events/${eventId}/notices/deliveries`,
+    button: t("toDo.open"),
+    marks: "notices",
+    eventId,
+  }))
+}
+
+export const waiting: Waiting = async (ask) =>
+  (await Promise.all([waitingLeave(ask), noticesDue(ask), failedDeliveries(ask)])).flat()

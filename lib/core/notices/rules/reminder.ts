@@ -1,0 +1,29 @@
+import type { Translator } from "next-intl"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { isOpen, type Standing } from "@/lib/core/presence/rules/answer"
+
+/** More names than this are read in the list of receipts. */
+const NAMED = 60
+
+/** Title and text of a reminder of a notice; null stands for the published plan. It names no version, because people were sent different ones. */
+export function reminderWords(noticeTitle: string | null, t: Translator<"notices">): { title: string; body: string } {
+  const title = noticeTitle ?? t("reminder.plan")
+  return { title: t("reminder.title", { title }), body: t("reminder.body", { title }) }
+}
+
+/** What the sender sees before a reminder leaves: how many get it, who, and its words. */
+export function reminderPreview(
+  receipts: readonly { readonly name: string; readonly standing: Standing }[],
+  noticeTitle: string | null,
+  { t, locale }: { t: Translator<"notices">; locale: Locale },
+): { count: number; names: string; title: string; body: string } {
+  const open = receipts.filter(({ standing }) => isOpen(standing)).map(({ name }) => name)
+  const names = listed(open.slice(0, NAMED), locale)
+  const more = open.length - NAMED
+  return {
+    count: open.length,
+    names: more > 0 ? t("reminder.more", { names, more }) : names,
+    ...reminderWords(noticeTitle, t),
+  }
+}

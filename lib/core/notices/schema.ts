@@ -1,0 +1,70 @@
+import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
+import { noticeSettings } from "@/lib/core/events/schema/notices"
+import { mailedInvitation } from "@/lib/kernel/invitation"
+import { CATEGORIES } from "@/lib/core/people/schema"
+import { answerFields } from "@/lib/core/presence/schema"
+
+/** A mail in the outbox. Its text names the recipient's own page by a mark (rules/own-page.ts), never by its address. */
+export const mailPayload = z.object({
+  to: z.string().max(254),
+  subject: z.string().max(300),
+  text: z.string().max(100_000),
+  eventId: z.string(),
+  /** Name of the recipient, for the list of failed mails. */
+  name: z.string(),
+  /** Whose page the text links to. */
+  pageOf: z.string().optional(),
+  /** For the channels that reach a phone. `short` is null when a field of its template had no value. */
+  phone: z.string().optional(),
+  short: z.string().nullish(),
+  shortKind: z.string().optional(),
+  values: z.record(z.string(), z.string()).optional(),
+  quiet: z.object({ zone: z.string(), quietFrom: z.number(), quietTo: z.number() }).optional(),
+  calendar: mailedInvitation.optional(),
+  /** The letter whose PDF is attached when the mail leaves. */
+  letterId: z.string().optional(),
+})
+export type MailPayload = z.output<typeof mailPayload>
+
+const ids = z.array(idInput).max(5000).default([])
+
+/** The recipients of a notice: everybody who matches at least one choice. */
+export const audience = z.object({
+  everybody: z.boolean().default(false),
+  categories: z.array(z.enum(CATEGORIES)).max(CATEGORIES.length).default([]),
+  groupIds: ids,
+  meetingIds: ids,
+  participationIds: ids,
+})
+export type Audience = z.output<typeof audience>
+
+export const noticeInput = z.object({
+  eventId: idInput,
+  title: z.string().trim().min(1).max(120),
+  body: z.string().trim().min(1).max(8000),
+  audience,
+  /** The meeting concerned, if any. */
+  meetingId: idInput.nullable().default(null),
+  /** Without a meeting: whether people come to the event at all, or what the notice itself asks. */
+  asksAbout: z.enum(["EVENT", "NOTICE"]).default("NOTICE"),
+  wantsAnswer: z.boolean().default(true),
+  /** UTC instant; null = no deadline. */
+  answerBy: z.coerce.date().nullable().default(null),
+})
+export type NoticeInput = z.output<typeof noticeInput>
+
+export const enterAnswerAsk = answerFields.extend({ recipientId: idInput })
+/** noticeId null: the published plan. */
+export const remindAsk = z.object({ eventId: idInput, noticeId: idInput.nullable() })
+/** One failed mail, or null for all of the event. */
+export const retryMailAsk = z.object({ eventId: idInput, messageId: idInput.nullable() })
+
+/** `name`: whose messages to show; "" for any five. */
+export const dryRunOf = { name: z.string().trim().max(50).default("") }
+export const steerRoundAsk = z.object({
+  eventId: idInput,
+  round: z.string().min(1).max(200),
+  how: z.enum(["pause", "resume", "stop", "undo", "urgent"]),
+})
+export const noticeSettingsAsk = noticeSettings.extend({ eventId: idInput })

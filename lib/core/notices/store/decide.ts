@@ -1,0 +1,126 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { ValueRefusal } from "@/lib/core/people/rules/clean"
+import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substitute"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { leaveMarks } from "@/lib/core/presence/queries/leave-rules"
+import { isAway, standingOf } from "@/lib/core/presence/rules/answer"
+import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
+import type { DecisionFields } from "@/lib/core/presence/schema"
+import { lockPresence } from "@/lib/core/presence/store/say"
+import { recordWebhooks } from "@/lib/core/webhooks/store/record"
+import { leaveWords } from "../rules/leave-words"
+import { tellDecision } from "./tell-decision"
+
+export type DecideRefusal =
+  | { readonly code: "no_such_leave" }
+  | { readonly code: "not_allowed" }
+  | { readonly code: "entered_by_yourself" }
+  | { readonly code: "refusal_needs_reason" | "leave_needs_head" }
+  | { readonly code: "leave_needs_approver"; readonly name: string }
+  | ValueRefusal
+
+export const requestRow = (tx: Tx, id: string) =>
+  tx.presence.findFirst({
+    where: { id, endedAt: null, decision: { not: null } },
+    include: {
+      meeting: { select: { title: true } },
+      participation: { select: { eventId: true, personId: true, person: { select: { name: true, email: true } } } },
+    },
+  })
+type Request = NonNullable<Awaited<ReturnType<typeof requestRow>>>
+
+/**
+ * Approves or refuses leave or a substitute, for the event or a part of it. A refusal needs a reason. An approved
+ * substitute is put on the event's list. The person sees the decision on their page at once and gets a mail, if they have
+ * an address. A decision can be changed. Unless the event allows it, nobody decides on what they entered
+ * for somebody else. Long leave is approved by the user whom the event names for it.
+ */
+export const decidePresence = (
+  actor: Actor,
+  presenceId: string,
+  { decision, note }: DecisionFields,
+  now: Date,
+): Promise<Outcome<{ eventId: string }, DecideRefusal>> =>
+  inTransaction<Outcome<{ eventId: string }, DecideRefusal>>(async (tx) => {
+    const seen = await requestRow(tx, presenceId)
+    const access = seen && (await eventFor(actor, seen.participation.eventId, tx))
+    if (!seen || !access) return refuse({ code: "no_such_leave" })
+    if (!mayDecidePresence(actor, access.membership)) return refuse({ code: "not_allowed" })
+    const { event } = access
+    await lockPresence(tx, event.id, seen.participationId)
+    // It may have been taken back meanwhile.
+    const row = await requestRow(tx, presenceId)
+    if (!row) return refuse({ code: "no_such_leave" })
+    if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor))
+      return refuse({ code: "entered_by_yourself" })
+    if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
+    const { approver, awaitsHead } = (await leaveMarks(event, tx)).get(row.id) ?? {}
+    if (decision === "APPROVED" && awaitsHead) return refuse({ code: "leave_needs_head" })
+    // What the approver entered for somebody needs a second person all the same.
+    if (decision === "APPROVED" && approver && approver.id !== actorId(actor) && approver.id !== row.saidById)
+      return refuse({ code: "leave_needs_approver", name: approver.name })
+    if (row.decision === decision && row.decisionNote === note) return accept({ eventId: event.id })
+    return writeDecision(tx, actor, event, row, { decision, note }, now)
+  })
+
+/** Writes a decision and tells the person. Callers have locked the person and checked who may. */
+export async function writeDecision(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  row: Request,
+  { decision, note }: DecisionFields,
+  now: Date,
+): Promise<Outcome<{ eventId: string }, ValueRefusal>> {
+  const substitute = await substituteAfter(tx, actor, row, decision)
+  if (!substitute.ok) return substitute
+  const by = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now }
+  const substituteId = substitute.value
+  await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
+  if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
+  if (isAway(standingOf(row)) !== isAway(standingOf({ ...row, decision }))) await raiseDraft(tx, event.id)
+  const { participationId, participation } = row
+  const about = { participationId, note, requestId: row.id }
+  await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)
+  const data = { eventId: event.id, personId: participation.personId, receiptId: row.id }
+  await recordWebhooks(tx, [{ kind: "leave.decided", data }], now)
+  await writeAudit(tx, actor, {
+    eventId: event.id,
+    action: "presence.decide",
+    subject: { kind: "participation", id: participationId, title: participation.person.name },
+    before: { decision: row.decision },
+    after: { answer: row.answer, decision, note },
+  })
+  return accept({ eventId: event.id })
+}
+
+/** The substitute's place on the list after the decision: only an approved one has any. */
+async function substituteAfter(
+  tx: Tx,
+  actor: Actor,
+  row: Request,
+  decision: DecisionFields["decision"],
+): Promise<Outcome<string | null, ValueRefusal>> {
+  if (row.answer !== "SUBSTITUTE" || decision !== "APPROVED") return accept(null)
+  const { substituteName: name, substitutePost: post, substitutePhone: phone } = row
+  const put = await putSubstitute(tx, actor, row.participationId, { name, post, phone })
+  return put.ok ? accept(put.value.id) : put
+}
+
+type Told = Parameters<typeof tellDecision>[2]
+
+function wordsOf(row: Request, decision: DecisionFields["decision"], zone: string): Told["body"] {
+  const part = partOf(scopeOf(row))
+  const { answer, substituteName: substitute, meeting } = row
+  return (t, locale) => {
+    if (answer === "SUBSTITUTE") return t(`decision.substitute.${decision}`, { substitute })
+    if (part === null) return t(`decision.leave.${decision}`)
+    return t(`decision.part.${decision}`, { part: leaveWords(part, meeting?.title ?? "", t, zone, locale) })
+  }
+}

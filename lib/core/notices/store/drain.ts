@@ -1,0 +1,162 @@
+import { addMinutes, max } from "date-fns"
+import { linkPathsNow } from "@/lib/core/accounts/store/link-rows"
+import { deadAmong } from "@/lib/core/directory/queries/deaths"
+import { standingPathsOf } from "@/lib/core/directory/queries/standing-links"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { limitsOf } from "@/lib/kernel/channel-limits"
+import type { SendingChannel } from "@/lib/kernel/channels"
+import { channelSettings } from "@/lib/kernel/channels"
+import { pick } from "@/lib/kernel/pick"
+import { nextTry } from "@/lib/kernel/retry"
+import { storable } from "@/lib/kernel/storable"
+import { baseUrl } from "@/lib/platform/base-url"
+import type { Mail, MailTransport, SendFailure } from "@/lib/platform/channels/sender"
+import { failureOf } from "@/lib/platform/channels/sender"
+import { db } from "@/lib/platform/db"
+import { messageIdFor } from "@/lib/platform/mail"
+import { ownPageMark, withOwnPage } from "../rules/own-page"
+import type { MailPayload } from "../schema"
+import { mailPayload } from "../schema"
+import { channelDown, noteUnknownAnswer, PATIENCE } from "./outage"
+import { giveUp, markSent } from "./settle"
+import type { TakenMessage } from "./take"
+import { heldUntil, LOCK_MINUTES, takeMessages, whileLocked } from "./take"
+
+const MAIL_BATCH = 20
+/** A slow batch is left this long before others may take its rows. */
+const SPARE_MINUTES = 2
+
+const shortened = (reason: string): string => storable(reason).slice(0, 500)
+
+export type Drained = { sent: number; retried: number; failed: number }
+
+/** Leaves these messages to a later round. They have used none of the quota. `reason` is shown with the first. */
+async function putBack(rows: readonly TakenMessage[], nextTryAt: Date, reason?: string): Promise<void> {
+  if (reason)
+    await db().outboxMessage.updateMany({ where: { id: rows[0]?.id ?? "" }, data: { lastError: shortened(reason) } })
+  await db().outboxMessage.updateMany({
+    where: { id: { in: rows.map(({ id }) => id) }, sentAt: null },
+    data: { lockedUntil: null, takenAt: null, nextTryAt },
+  })
+}
+
+/**
+ * Sends all due messages of a channel that its limits allow. Two processes never take the same row. A message whose fate is unknown
+ * is repeated only where the other side recognises a repeat. Temporary failures are retried (lib/kernel/retry.ts); what fails goes on by
+ * the person's next channel. A channel that takes nothing ends the round, and costs no message one of its attempts.
+ * Nothing leaves for somebody who has died since it was written. `clock` is read anew for every message, because a round can take long.
+ */
+export async function drainOutbox(
+  clock: () => Date,
+  transport: MailTransport,
+  channel: SendingChannel = "mail",
+  settings = channelSettings.parse({}),
+): Promise<Drained> {
+  const drained: Drained = { sent: 0, retried: 0, failed: 0 }
+  const limits = limitsOf(channel, settings)
+  // Others are taken one by one, so that a crash leaves at most one for each connection in doubt.
+  const most = channel === "mail" ? MAIL_BATCH : 1
+  for (;;) {
+    const taken = clock()
+    const batch = await takeMessages(channel, most, limits, taken)
+    const payloads = batch.map(({ payload }) => mailPayload.safeParse(payload).data)
+    const paths = await linkPathsNow(payloads.flatMap((payload) => payload?.pageOf ?? []))
+    const standing = await standingPathsOf([...paths.keys()])
+    const dead = await deadAmong(payloads.flatMap((payload) => payload?.pageOf ?? []))
+    for (const [index, row] of batch.entries()) {
+      if (clock() >= addMinutes(taken, LOCK_MINUTES - SPARE_MINUTES)) {
+        await putBack(batch.slice(index), clock())
+        break
+      }
+      const payload = payloads[index]
+      if (dead.has(payload?.pageOf ?? "")) {
+        await db().outboxMessage.updateMany({ where: { id: row.id }, data: { fallback: [], takenAt: null } })
+        await giveUp(Prisma.sql`id = ${row.id} AND "sentAt" IS NULL`, "died", clock())
+        drained.failed += 1
+        continue
+      }
+      const hold = payload && (await heldUntil(channel, limits, row, payload, clock()))
+      if (hold && !(hold.forHours && row.fallback.length > 0)) {
+        await putBack([row], hold.until, hold.forHours ? "person_limit" : undefined)
+        continue
+      }
+      const messageId = messageIdFor(row.id, channel === "mail" ? settings.sign : "")
+      const pageOf = payload?.pageOf ?? ""
+      const mail = payload && mailOf(channel, messageId, payload, paths.get(pageOf), standing.get(pageOf))
+      const inDoubt = row.unsureAt && clock().getTime() - row.unsureAt.getTime() >= limits.knowsRepeats * 60_000
+      const result =
+        mail && !inDoubt && !hold
+          ? await whileLocked(batch.slice(index), clock, () => transport.send(mail))
+          : failureOf({ concerns: "message", cause: inDoubt ? "unsure" : hold ? "person_limit" : "field_missing" }, "")
+      if (result.sent) {
+        await markSent(channel, row, result.providerId ?? null, clock())
+        drained.sent += 1
+        continue
+      }
+      const outage = result.fault === "unknown" ? await noteUnknownAnswer(channel, row, result, clock()) : result
+      if (result.fault !== "server")
+        drained[await settle(channel, row, result, outage.fault === "server", clock())] += 1
+      if (outage.fault === "server" || outage.fault === "unsure") {
+        const left = batch.slice(result.fault === "server" ? index : index + 1)
+        await channelDown(channel, outage, clock(), () => putBack(left, clock(), outage.reason))
+        return { ...drained, retried: drained.retried + left.length }
+      }
+    }
+    if (batch.length < most) return drained
+  }
+}
+
+/**
+ * The message as it leaves, with the address of the recipient's page, which is in no table: their standing link where they have
+ * one. Null when it has no words for this channel.
+ */
+function mailOf(
+  channel: SendingChannel,
+  messageId: string,
+  payload: MailPayload,
+  path: string | undefined,
+  standingPath: string | undefined,
+): Mail | null {
+  const { to, phone, pageOf = "", text, short } = payload
+  const eventPage = path && baseUrl() + path
+  const page = standingPath ? baseUrl() + standingPath : eventPage
+  const shared = {
+    ...pick(payload, ["subject", "values", "calendar"]),
+    kind: payload.shortKind,
+    page,
+    ...(standingPath && { eventPage }),
+    messageId,
+  }
+  if (channel === "mail")
+    return { ...shared, to, letterId: payload.letterId, text: withOwnPage(text, pageOf, page ?? null) }
+  return short ? { ...shared, to: phone || to, text: short.replaceAll(ownPageMark(pageOf), page ?? "").trim() } : null
+}
+
+/** Counts an attempt, and puts the message off or gives it up. `inOutage`: its answer has turned out to concern the channel. */
+async function settle(
+  channel: SendingChannel,
+  row: TakenMessage,
+  failure: SendFailure,
+  inOutage: boolean,
+  now: Date,
+): Promise<keyof Drained> {
+  const attempts = row.attempts + 1
+  const { fault, minutes = 0 } = failure
+  // Not every mail program drops a repeat, so a mail in doubt is repeated once.
+  const twiceInDoubt = channel === "mail" && fault === "unsure" && row.unsureAt !== null
+  const final = "permanent" in failure && failure.permanent && !inOutage
+  // With another channel at hand nobody waits for hours.
+  const impatient = row.fallback.length > 0 && (attempts > 2 || minutes > (row.urgentBy ? 1 : PATIENCE))
+  const usual = final || impatient || twiceInDoubt ? null : nextTry(attempts, now)
+  const next = usual && max([usual, addMinutes(now, minutes)])
+  const again = next && { nextTryAt: next, lockedUntil: null, lastError: shortened(failure.reason) }
+  const unsureAt = row.unsureAt ?? (fault === "unsure" ? now : null)
+  await db().outboxMessage.updateMany({
+    where: { id: row.id, sentAt: null },
+    // A message that was refused has used none of the person's limit.
+    data: { ...again, attempts, unsureAt, ...(next && !unsureAt && channel === "sms" && { takenAt: null }) },
+  })
+  if (!next)
+    await giveUp(Prisma.sql`id = ${row.id} AND "sentAt" IS NULL`, twiceInDoubt ? "unsure" : failure.reason, now)
+  return next ? "retried" : "failed"
+}

@@ -1,0 +1,4 @@
+import type { Job } from "@/lib/core/contracts/noun"
+import { purgeOutbox } from "./outbox"
+
+export const jobs: readonly Job[] = [{ name: "outbox_purge", everySeconds: 3600, run: purgeOutbox }]

@@ -1,0 +1,33 @@
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { maySendNotices } from "../policy"
+
+export type NoticeRefusal =
+  | { readonly code: "no_such_event" }
+  | { readonly code: "not_allowed" }
+  | { readonly code: "no_such_notice" }
+
+/** The event, if the actor may send notices in it. */
+export async function eventForNotices(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+): Promise<Outcome<EventAccess, NoticeRefusal>> {
+  const access = await eventFor(actor, eventId, tx)
+  if (!access) return refuse({ code: "no_such_event" })
+  return maySendNotices(actor, access.membership) ? accept(access) : refuse({ code: "not_allowed" })
+}
+
+/** One person's copy of a notice; null when there is none. */
+export const noticeCopy = (tx: Tx, recipientId: string) =>
+  tx.noticeRecipient.findUnique({
+    where: { id: recipientId },
+    select: {
+      id: true,
+      participationId: true,
+      notice: { select: { id: true, eventId: true, wantsAnswer: true, asksAbout: true, meetingId: true } },
+    },
+  })
+export type NoticeCopy = NonNullable<Awaited<ReturnType<typeof noticeCopy>>>

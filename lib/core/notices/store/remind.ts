@@ -1,0 +1,74 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import type { ReceiptRow } from "../queries/receipts"
+import { receiptRows } from "../queries/receipts"
+import { reminderKey } from "../rules/mail-key"
+import { reminderWords } from "../rules/reminder"
+import { eventForNotices, type NoticeRefusal } from "./open"
+import type { ToldWords } from "./tell-people"
+import { tellPeople } from "./tell-people"
+
+/** `mails`: added to the outbox now. `already`: reminded today. `byPhone`: without an address. */
+export type Reminded = { mails: number; already: number; byPhone: number }
+
+/**
+ * Sends a reminder to everybody who has not answered a notice (null: the published plan), at most once a day in the
+ * event's zone.
+ */
+export const remindOpen = (
+  actor: Actor,
+  eventId: string,
+  noticeId: string | null,
+  now: Date,
+): Promise<Outcome<Reminded, NoticeRefusal>> =>
+  inTransaction(async (tx) => {
+    const access = await eventForNotices(tx, actor, eventId)
+    if (!access.ok) return access
+    const { event } = access.value
+    const notice = noticeId === null ? null : await tx.notice.findFirst({ where: { id: noticeId, eventId } })
+    if (noticeId !== null && !notice) return refuse({ code: "no_such_notice" })
+    const open = (await receiptRows(tx, eventId, noticeId, false)).filter((row) => isOpen(row.standing))
+    const result = await remindRows(tx, event, open, { occasion: dayOf(now, event.zone), turn: 1 }, now)
+    const subject = { kind: "notice", id: noticeId ?? eventId, title: notice?.title ?? event.title }
+    await writeAudit(tx, actor, { eventId, action: "notice.remind", subject, after: result })
+    return accept(result)
+  })
+
+/** Reminds these people once for an occasion, by the channel after their first (`turn`). */
+export async function remindRows(
+  tx: Tx,
+  event: EventHead,
+  open: readonly ReceiptRow[],
+  { occasion, turn }: { occasion: string; turn: number },
+  now: Date,
+): Promise<Reminded> {
+  const rows = new Map(open.map((row) => [row.participationId, row]))
+  const words = (locale: Locale, id: string): ToldWords => {
+    const { noticeVersion, noticeTitle = "", answerBy } = rows.get(id) ?? {}
+    return {
+      ...reminderWords(noticeVersion && !isSmallMeeting(event) ? null : noticeTitle, wordsFor(locale, "notices")),
+      lines: [],
+      wantsAnswer: true,
+      answerBy: answerBy ? dayAndTime(answerBy, event.zone, locale) : null,
+      short: { kind: "reminder" },
+    }
+  }
+  const keyOf = (participationId: string) =>
+    reminderKey({ participationId, noticeId: rows.get(participationId)?.noticeId ?? "" }, occasion)
+  const { mails, reached } = await tellPeople(
+    tx,
+    event,
+    { key: `reminder:${newId()}`, keyOf, to: [...rows.keys()], words, turn },
+    now,
+  )
+  return { mails, already: reached - mails, byPhone: open.length - reached }
+}

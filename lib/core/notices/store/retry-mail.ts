@@ -1,0 +1,54 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor, SystemActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction } from "@/lib/platform/db"
+import { GIVEN_UP } from "../queries/notices"
+import { mailPayload } from "../schema"
+import { eventForNotices, type NoticeRefusal } from "./open"
+
+export type RetryRefusal = NoticeRefusal | { readonly code: "no_such_message" }
+
+/** A new series of attempts, with the same Message-ID. */
+const again = (now: Date) => ({
+  failedAt: null,
+  attempts: 0,
+  nextTryAt: now,
+  lockedUntil: null,
+  unsureAt: null,
+  providerId: null,
+})
+
+/** 重新发送: sends a failed mail again, or all of the event (`messageId` null). Returns how many. */
+export const retryMail = (
+  actor: Actor,
+  eventId: string,
+  messageId: string | null,
+  now: Date,
+): Promise<Outcome<{ eventId: string; count: number }, RetryRefusal>> =>
+  inTransaction(async (tx) => {
+    const access = await eventForNotices(tx, actor, eventId)
+    if (!access.ok) return access
+    const failed = { ...GIVEN_UP, payload: { path: ["eventId"], equals: eventId } }
+    const rows = await tx.outboxMessage.findMany({ where: { ...failed, ...(messageId ? { id: messageId } : {}) } })
+    const [first] = rows
+    if (!first) return refuse({ code: "no_such_message" })
+    const { count } = await tx.outboxMessage.updateMany({
+      where: { id: { in: rows.map(({ id }) => id) }, failedAt: { not: null } },
+      data: again(now),
+    })
+    const mail = mailPayload.safeParse(first.payload)
+    const subject = messageId
+      ? { kind: "mail", id: first.id, title: mail.data?.name ?? "" }
+      : { kind: "event", id: eventId, title: access.value.event.title }
+    await writeAudit(tx, actor, { eventId, action: "mail.retry", subject, after: { count } })
+    return accept({ eventId, count })
+  })
+
+/** For whoever runs the server, once the mail server works again: sends all failed mails of all events. Returns how many. */
+export const retryAllMail = (operator: SystemActor, now: Date): Promise<Outcome<number>> =>
+  inTransaction<Outcome<number>>(async (tx) => {
+    const { count } = await tx.outboxMessage.updateMany({ where: GIVEN_UP, data: again(now) })
+    const subject = { kind: "mail", id: "all", title: "" }
+    if (count > 0) await writeAudit(tx, operator, { action: "mail.retry", subject, after: { count } })
+    return accept(count)
+  })

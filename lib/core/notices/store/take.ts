@@ -1,0 +1,117 @@
+import { addMinutes, addSeconds } from "date-fns"
+import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { ChannelLimits } from "@/lib/kernel/channel-limits"
+import type { SendingChannel } from "@/lib/kernel/channels"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { db, type Tx, transaction } from "@/lib/platform/db"
+import type { MailPayload } from "../schema"
+
+/** After this time a row locked by a dead process can be sent by another one. */
+export const LOCK_MINUTES = 10
+/** A quota's period is counted this much longer (seconds), but at most twice: a message arrives some time after it was taken. */
+const ON_THE_WAY = 15
+
+/** `unsureAt`: when it was first handed over without an answer, or by a process that then died. */
+export type TakenMessage = Pick<
+  Prisma.OutboxMessageModel,
+  "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "fallback"
+>
+
+const counted = (seconds: number): number => seconds + Math.min(seconds, ON_THE_WAY)
+
+/** How many more messages a limit for so many seconds allows. */
+export const roomLeft = async (
+  tx: Tx,
+  channel: SendingChannel,
+  most: number,
+  seconds: number,
+  now: Date,
+): Promise<number> =>
+  most === Infinity
+    ? most
+    : most -
+      (await tx.outboxMessage.count({
+        where: { channel, takenAt: { gt: addSeconds(now, -counted(seconds)), lt: addMinutes(now, 1) } },
+      }))
+
+/**
+ * Marks up to `most` due messages of a channel as being sent and returns them, urgent ones first; none while the channel is paused. All
+ * servers together take no more than the limits allow, of messages with one order key only the oldest, and one at a time to one phone.
+ * Moments further ahead than any of ours come from before the clock was set back, and do not count: no message is put off for longer
+ * than a day.
+ */
+export const takeMessages = (
+  channel: SendingChannel,
+  most: number,
+  { perMinute, perDay, loud }: ChannelLimits,
+  now: Date,
+): Promise<TakenMessage[]> =>
+  transaction(async (tx) => {
+    if (loud || Math.min(perMinute, perDay) < Infinity)
+      await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`quota:${channel}`}))`
+    const room = Math.min(
+      most,
+      await roomLeft(tx, channel, perMinute, 60, now),
+      await roomLeft(tx, channel, perDay, DAY * 60, now),
+    )
+    const noneToThatPhone = Prisma.sql`AND NOT EXISTS (
+      SELECT FROM "OutboxMessage" other WHERE other.payload->>'phone' = own.payload->>'phone' AND other.channel = ${channel}
+        AND other."takenAt" IS NOT NULL AND other."lockedUntil" > ${now} AND other."lockedUntil" <= ${addMinutes(now, 2 * LOCK_MINUTES)} OFFSET 0)`
+    return tx.$queryRaw<TakenMessage[]>`
+      WITH due AS MATERIALIZED (
+        SELECT id FROM "OutboxMessage" own
+        WHERE channel = ${channel} AND "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
+          AND NOT EXISTS (SELECT FROM "Channel" WHERE kind = ${channel} AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)})
+          ${loud ? noneToThatPhone : Prisma.empty}
+          AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${addMinutes(now, DAY)})
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, 2 * LOCK_MINUTES)})
+          AND ("orderKey" IS NULL OR number = (
+            SELECT min(number) FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) FROM "OutboxMessage" WHERE "orderKey" = own."orderKey"))
+        ORDER BY "urgentBy" IS NULL, "orderKey" IS NOT NULL, number LIMIT ${Math.max(0, room)} FOR UPDATE SKIP LOCKED)
+      UPDATE "OutboxMessage" SET "lockedUntil" = ${addMinutes(now, LOCK_MINUTES)}, "takenAt" = ${now},
+        "unsureAt" = coalesce("unsureAt", CASE WHEN "lockedUntil" IS NOT NULL THEN "takenAt" END)
+      WHERE id IN (SELECT id FROM due) RETURNING id, "dedupeKey", payload, attempts, "urgentBy", "unsureAt", fallback`
+  })
+
+/** Keeps messages from other servers for as long as `work` takes, which can be longer than a lock lasts. */
+export async function whileLocked<T>(
+  rows: readonly TakenMessage[],
+  clock: () => Date,
+  work: () => Promise<T>,
+): Promise<T> {
+  const renew = setInterval(() => {
+    const where = { id: { in: rows.map(({ id }) => id) }, lockedUntil: { not: null } }
+    // When the database is away the lock runs out, as that of a server that has died.
+    db()
+      .outboxMessage.updateMany({ where, data: { lockedUntil: addMinutes(clock(), LOCK_MINUTES) } })
+      .catch(() => {})
+  }, 60_000)
+  return work().finally(() => clearInterval(renew))
+}
+
+/** `forHours`: the person has had all that an hour or a day allows. */
+export type Held = { readonly until: Date; readonly forHours?: boolean }
+
+/** When a message may leave, if not now: after quiet hours, the vendor's rush, or its limit for one person. */
+export async function heldUntil(
+  channel: SendingChannel,
+  { loud, rushed, perPerson }: ChannelLimits,
+  { urgentBy }: TakenMessage,
+  { quiet, phone }: MailPayload,
+  now: Date,
+): Promise<Held | null> {
+  const inMinutes = (minutes: number): Date => fromMinutes(toMinutes(now) + minutes)
+  const left = loud && quiet && !urgentBy ? quietMinutesLeft(quiet, quiet.zone, now) : 0
+  if (left > 0) return { until: inMinutes(left) }
+  if (rushed && !urgentBy && toMinutes(now) % 30 === 0) return { until: inMinutes(1) }
+  for (const [most, seconds] of perPerson) {
+    const [row] = await db().$queryRaw<{ count: number }[]>`
+      SELECT count(*)::int FROM "OutboxMessage" WHERE payload->>'phone' = ${phone ?? ""} AND channel = ${channel}
+        AND "takenAt" > ${addSeconds(now, -counted(seconds))} AND ("failedAt" IS NULL OR "providerId" IS NOT NULL OR "unsureAt" IS NOT NULL)`
+    if ((row?.count ?? 0) > most)
+      return { until: addSeconds(now, counted(Math.min(seconds, 600))), forHours: seconds > 600 }
+  }
+  return null
+}

@@ -1,0 +1,151 @@
+import { delegateLanguages } from "@/lib/core/accounts/store/language"
+import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
+import { routedPeople } from "@/lib/core/channels/queries"
+import { hasOpenChannel } from "@/lib/core/channels/rules"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { ShortKind } from "@/lib/core/events/schema/notices"
+import type { Locale } from "@/lib/kernel/locale"
+import { pick } from "@/lib/kernel/pick"
+import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
+import { inChunks } from "@/lib/platform/in-chunks"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import type { MailAsk } from "../rules/compose"
+import { composeMail } from "../rules/compose"
+import { ownPageMark } from "../rules/own-page"
+import { UNDO_SECONDS } from "../rules/retry"
+import { shortDetail, shortText } from "../rules/short"
+import type { OutgoingMail } from "./outbox"
+import { enqueue } from "./outbox"
+
+/** From so many people on, messages wait for UNDO_SECONDS. */
+const MASS = 20
+
+/** What one person is told. `short`: the kind of its short text, with what only that kind has. */
+export type ToldWords = Pick<MailAsk, "title" | "body" | "lines"> &
+  Partial<Pick<MailAsk, "answerBy" | "wantsAnswer">> & {
+    /** Lines before `lines` that only a mail has room for. */
+    essentials?: readonly string[]
+    short?: { kind: ShortKind; gist?: string; at?: Date; where?: string }
+  }
+
+type Telling = {
+  /** Names the round, its noun first ("duty:…"). Nobody gets two messages for one key. */
+  readonly key: string
+  readonly keyOf?: (id: string) => string
+  /** Participation ids. */
+  readonly to: readonly (string | null | undefined)[]
+  readonly words: (locale: Locale, id: string) => ToldWords
+  /** Who answers for sending it in quiet hours. */
+  readonly urgentBy?: string
+  /** Begins with each person's second channel, or third …, because the first brought no answer. */
+  readonly turn?: number
+  /** How many others the round has already. */
+  readonly among?: number
+  /** What the robot of the group says, where there is one. It must name nobody. */
+  readonly toGroup?: string
+  /** The letter whose PDF the mails carry. */
+  readonly letterId?: string
+}
+
+/** When a round to so many people begins. An urgent one does not wait. */
+export const roundStart = (people: number, now: Date, urgent = false): Date =>
+  new Date(now.getTime() + (people >= MASS && !urgent ? UNDO_SECONDS * 1000 : 0))
+
+/**
+ * Puts a message to each of these people into the outbox: by their first channel, in their language, with their own page.
+ * Returns the number of new messages, and the names of those whom no channel reaches.
+ */
+export async function tellPeople(
+  tx: Tx,
+  event: EventHead,
+  { key, keyOf, to, words, urgentBy, turn = 0, among = 0, toGroup, letterId }: Telling,
+  now: Date,
+): Promise<{ mails: number; reached: number; toCall: string[] }> {
+  const { id: eventId, shortTitle, zone, settings } = event
+  const { open, people } = await routedPeople(
+    tx,
+    eventId,
+    to.flatMap((id) => id ?? []),
+  )
+  const reached = people.filter(({ route }) => route.length > 0)
+  await makeMissingLinks(
+    tx,
+    eventId,
+    reached.map(({ id }) => id),
+  )
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const wording = perLanguage((locale) => wordsFor(locale, "notices"))
+  const quiet = { zone, ...pick(settings.limits, ["quietFrom", "quietTo"]) }
+  const round = {
+    kind: key.split(":")[0] ?? "",
+    round: key,
+    urgentBy,
+    nextTryAt: roundStart(people.length + among, now, urgentBy !== undefined),
+  }
+  const messageTo = ({ id, name, email, phone, route }: (typeof people)[number]): OutgoingMail => {
+    const locale = languageOfPerson(id)
+    const t = wording(locale)
+    const { short: { kind = "other", gist, at, where } = {}, essentials = [], ...content } = words(locale, id)
+    const lines = [...essentials, ...content.lines]
+    const mail = composeMail(
+      {
+        answerBy: null,
+        wantsAnswer: false,
+        ...content,
+        lines,
+        eventId,
+        eventTitle: shortTitle,
+        to: email,
+        name,
+        pageOf: id,
+      },
+      t,
+    )
+    const values = {
+      name,
+      event: shortTitle,
+      title: content.title,
+      detail: shortDetail(content.lines.length > 0 ? content.lines : [gist || content.body || content.title], t),
+      // An approved SMS template is Chinese, whatever language its reader has chosen.
+      ...(at && { date: shortDay(at, zone, "zh-CN"), time: timeOf(at, zone) }),
+      ...(where && { place: where }),
+    }
+    const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
+    const forPhones = route.some((way) => way !== "mail") && {
+      phone,
+      quiet,
+      values,
+      shortKind: kind,
+      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link: ownPageMark(id) }),
+    }
+    const [channel, ...fallback] = [...route.slice(turn % route.length), ...route.slice(0, turn % route.length)]
+    return {
+      ...round,
+      channel,
+      fallback,
+      dedupeKey: keyOf?.(id) ?? `${key}:${id}`,
+      payload: { ...mail, ...forPhones, letterId },
+    }
+  }
+  if (toGroup && open.has("robot")) {
+    const text = `${shortTitle} ${toGroup}`
+    await enqueue(
+      tx,
+      [
+        {
+          ...round,
+          channel: "robot",
+          dedupeKey: `robot:${key}`,
+          payload: { eventId, quiet, text, short: text, subject: toGroup, to: "", name: "" },
+        },
+      ],
+      now,
+    )
+  }
+  return {
+    reached: reached.length,
+    mails: await inChunks(reached, messageTo, (some) => enqueue(tx, some, now)),
+    toCall: people.filter(({ route }) => !hasOpenChannel(open, route)).map(({ name }) => name),
+  }
+}

@@ -1,0 +1,55 @@
+import { z } from "zod"
+import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
+import { knownZone } from "@/lib/kernel/zones"
+
+const months = z.number().int().min(0).max(600).default(0)
+const minuteOfDay = z.number().int().min(0).max(1440)
+
+const isoDays = z.array(z.string().regex(/^\d{4}-\d{2}-\d{2}$/)).max(31)
+/** One item of the State Council's yearly notice: its days off, and the weekend days that are worked for them (调休). */
+const holiday = z.object({ name: z.string().max(40), off: isoDays, worked: isoDays })
+export type Holiday = z.output<typeof holiday>
+
+/** What the office has entered into its calendar: ISO day → the office works, and year → the holidays of that year's notice. */
+export type OwnDays = Readonly<Record<string, boolean | Holiday[]>>
+
+/** The settings of the whole office, stored once. */
+export const officeSettings = z.object({
+  /** Name of the office, the heading of the weekly list: 县人大常委会办公室 */
+  name: z.string().trim().max(60).default(""),
+  zone: z.string().max(60).refine(knownZone).default("Asia/Shanghai"),
+  /** Working hours in minutes after local midnight. Proposed times lie within them. */
+  dayFrom: minuteOfDay.default(8 * 60),
+  dayTo: minuteOfDay.default(18 * 60),
+  /** How many days ahead a room may be booked. */
+  bookAhead: z.number().int().min(1).max(1100).default(370),
+  /** What differs from the calendar of holidays and 调休 that comes with the product (`chinese-days`); see `OwnDays`. */
+  ownDays: z
+    .record(z.string().regex(/^\d{4}(-\d{2}-\d{2})?$/), z.union([z.boolean(), z.array(holiday).max(20)]))
+    .default({}),
+  /** Code of a finding → its severity in events that did not choose one. */
+  severities: z.record(z.string().max(40), z.enum(SEVERITY_CHOICES)).default({}),
+  /** Kind of meeting (lib/core/meetings/schema/kinds.ts) → the office's own name for it. */
+  kindNames: z
+    .record(z.string().max(40), z.string().trim().max(20))
+    .transform((names) => Object.fromEntries(Object.entries(names).filter(([, name]) => name !== "")))
+    .default({}),
+  /** The account that checks a small meeting before its notice goes out; "" = nobody does. A body may say otherwise. */
+  meetingCheckerId: z.string().max(64).default(""),
+  /** Lists show phones as 138****5678; whoever wants the whole number is recorded. */
+  maskPhones: z.boolean().default(true),
+  /** Months after which entries of the audit log are removed, six at least; 0 = never. */
+  auditMonths: months,
+  /** Months after their last event when people are erased; 0 = never. */
+  eraseMonths: months,
+  /** ISO day on which that rule was set: it is announced first. Set by the store. */
+  eraseSince: z
+    .string()
+    .regex(/^(\d{4}-\d{2}-\d{2})?$/)
+    .default(""),
+})
+export type OfficeSettings = z.output<typeof officeSettings>
+
+/** Names a key of back-ups without giving it away (lib/cli/backup-key.ts). */
+export const keyKeptAsk = z.object({ fingerprint: z.string().regex(/^[0-9a-f]{32}$/) })
+export type KeyKept = z.output<typeof keyKeptAsk>

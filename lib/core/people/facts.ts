@@ -1,0 +1,80 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { pick } from "@/lib/kernel/pick"
+import { byId, rowAt, sortedBy } from "@/lib/kernel/tables/rows"
+import type { Rows } from "@/lib/kernel/tables/table"
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { ListFacts } from "./checks"
+import { unprintableIn } from "./rules/unprintable"
+import type { Participant } from "./schema"
+import { CATEGORIES, PLANNED_FIELDS } from "./schema/fields"
+import type { peopleTables } from "./tables"
+
+type Source = Rows<typeof peopleTables> & { PrintedBadge: { participationId: string; mark: string }[] }
+const reads = {
+  Person: "all",
+  Group: "all",
+  Participation: [
+    "id",
+    "personId",
+    "groupId",
+    "standsForId",
+    "category",
+    "duty",
+    "rank",
+    "presidiumDuty",
+    "executiveGroup",
+    "listNumber",
+    "wheelchair",
+    "nearExit",
+    "companions",
+  ],
+  PrintedBadge: "all",
+} as const satisfies Reads<Source>
+type Read = RowsRead<Source, typeof reads>
+
+/** What the font of name cards can draw. It is asked only for a list with rare characters. */
+export type FontPart = { readonly coverage: Parameters<typeof unprintableIn>[1] }
+
+const PARTICIPANT = [
+  "id",
+  "personId",
+  "groupId",
+  "groupShortName",
+  "groupPosition",
+  "standsForId",
+  ...PLANNED_FIELDS,
+] as const
+
+function facts(
+  { Participation, Person, Group, PrintedBadge }: Read,
+  { coverage }: FontPart,
+): { participants: readonly Participant[]; list: ListFacts } {
+  const persons = byId(Person)
+  const groups = byId(Group)
+  const listed = sortedBy(Participation, ({ id, category, groupId, listNumber }) => [
+    CATEGORIES.indexOf(category),
+    groups.get(groupId ?? "")?.position,
+    listNumber,
+    id,
+  ]).map((place) => {
+    const { name = "", shortName = "", position = 0 } = groups.get(place.groupId ?? "") ?? {}
+    const group = { groupName: name, groupShortName: shortName, groupPosition: position }
+    return Object.assign(group, rowAt(persons, place.personId), place)
+  })
+  const sharing = groupedBy(
+    listed.filter(({ phone }) => phone !== ""),
+    ({ name, phone }) => `${name}\n${phone}`,
+  )
+  const doubles = [...sharing].filter(([, same]) => same.length > 1)
+  return {
+    participants: listed.map((person) => pick(person, PARTICIPANT)),
+    list: {
+      unreachable: listed.filter(({ phone, email }) => phone === "" && email === "").map(({ id }) => id),
+      doubles: sortedBy(doubles, ([key]) => [key]).map(([, same]) => same.map(({ id }) => id)),
+      badges: Object.fromEntries(PrintedBadge.map(({ participationId, mark }) => [participationId, mark])),
+      unprintable: unprintableIn(listed, coverage),
+    },
+  }
+}
+
+export const peopleFacts = { reads, of: facts }

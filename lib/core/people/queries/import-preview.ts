@@ -1,0 +1,76 @@
+import { mayEditArea } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { encodeOutcome } from "@/lib/kernel/encoded"
+import type { FileNote } from "@/lib/kernel/file-note"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { aside } from "@/lib/platform/aside"
+import { db, type Tx } from "@/lib/platform/db"
+import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
+import type { ImportChoices, ImportPreview, SheetInfo } from "@/lib/kernel/sheets/import"
+import { planDigest } from "../rules/import/digest"
+import { notesOfPeople } from "../rules/import/notes"
+import { type ImportPlan, namesIn, planImport } from "../rules/import/plan"
+import { chosenSheets, guessSheets } from "../rules/import/sheets"
+import { situationOf } from "./situation"
+
+export type PeoplePreview = ImportPreview & {
+  newGroups: { name: string; shortName: string; rows: number }[]
+  missing: { id: string; label: string }[]
+  renumbered: number
+}
+export type PreviewRefusal = ReadRefusal | { readonly code: "no_such_event" } | { readonly code: "not_allowed" }
+
+export type PlannedImport = { sheets: SheetInfo[]; notes: FileNote[]; plan: ImportPlan; digest: string }
+
+/** Compares the file with the event as stored in `tx`. Callers check permissions. */
+export async function plannedImport(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  file: SpreadsheetFile,
+  choices: ImportChoices | null,
+  unattended = false,
+): Promise<Outcome<PlannedImport, ReadRefusal>> {
+  const read = await aside("readTables", file)
+  if (!read.ok) return read
+  const sheets = choices ? chosenSheets(read.value, choices.sheets) : guessSheets(read.value)
+  const situation = await situationOf(actor, eventId, namesIn(read.value, sheets), tx)
+  const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, { ...situation, unattended })
+  const notes = notesOfPeople(read.value, sheets)
+  return accept({ sheets, notes, plan, digest: planDigest(plan) })
+}
+
+/**
+ * Previews an import without writing or keeping anything. `choices` null = everything as detected. Refusals: those of
+ * the file, no_such_event, not_allowed.
+ */
+export async function previewImport(
+  actor: Actor,
+  eventId: string,
+  file: SpreadsheetFile,
+  choices: ImportChoices | null,
+): Promise<Outcome<PeoplePreview, PreviewRefusal>> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return refuse({ code: "no_such_event" })
+  if (!mayEditArea(actor, access.membership, "people")) return refuse({ code: "not_allowed" })
+  const planned = await plannedImport(db(), actor, eventId, file, choices)
+  if (!planned.ok) return planned
+  const { sheets, notes, plan, digest } = planned.value
+  return accept({
+    sheets,
+    notes,
+    digest,
+    rows: plan.rows,
+    newGroups: plan.newGroups.map(({ name, shortName, rows }) => ({ name, shortName, rows })),
+    missing: plan.missing.map((p) => ({
+      id: p.id,
+      label: [p.name, p.groupName || p.unit].filter(Boolean).join(" · "),
+    })),
+    renumbered: plan.renumber.length,
+  })
+}
+
+/** previewImport for the way to the browser. */
+export const encodedPreview = async (...ask: Parameters<typeof previewImport>) =>
+  encodeOutcome(await previewImport(...ask))

@@ -1,0 +1,81 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import { eventsAllowing } from "@/lib/core/events/queries/access"
+import type { Person, Prisma } from "@/lib/generated/prisma/client"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { nameKey, normaliseName } from "@/lib/core/names/rules/normalise"
+import type { Tx } from "@/lib/platform/db"
+import { KEEPER_ROLES } from "../schema"
+
+/** A filter for the bodies of the directory that the actor sees and keeps: all for administrators, else those that name them. */
+export function keptBodies(actor: Actor): Prisma.BodyWhereInput {
+  if (maySeePersonalData(actor, null)) return {}
+  return { keepers: { some: { userId: actorId(actor), user: { role: { in: [...KEEPER_ROLES] } } } } }
+}
+
+/** A filter for the events in which a user sees personal data. An organiser's thousands of meetings are not named one by one. */
+async function eventsWithPersonalData(tx: Tx, actor: Actor): Promise<Prisma.EventWhereInput> {
+  if (maySeePersonalData(actor, { areas: [] })) return { members: { some: { userId: actorId(actor) } } }
+  return { id: { in: await eventsAllowing(actor, maySeePersonalData, tx) } }
+}
+
+const AS_GUEST: Prisma.ParticipationWhereInput = { category: "INVITED", event: { kind: "visit" } }
+/** A filter for everybody but those who are known only as guests of a visit. */
+export const NO_GUEST: Prisma.PersonWhereInput = {
+  OR: [
+    { participations: { none: AS_GUEST } },
+    { participations: { some: { NOT: AS_GUEST } } },
+    { memberships: { some: {} } },
+  ],
+}
+
+/**
+ * The persons whom the actor may put on a further list: those whose details the actor can read already in an event or
+ * a body, and the actor's own.
+ * Knowing a name and a phone number is not enough. Anybody else is entered as a new person, without a hint that they are known.
+ */
+export async function joinablePersons(tx: Tx, actor: Actor): Promise<Prisma.PersonWhereInput> {
+  if (maySeePersonalData(actor, null)) return { AND: NO_GUEST }
+  const event = await eventsWithPersonalData(tx, actor)
+  const entered = await tx.enteredAttendance.groupBy({ by: ["eventId"] })
+  const sources = await tx.event.findMany({
+    where: { AND: [event, { id: { in: entered.map(({ eventId }) => eventId) } }] },
+    select: { id: true },
+  })
+  // Somebody who was taken off the list is still known by the attendance entered there.
+  const left = { attendance: { some: { eventId: { in: sources.map(({ id }) => id) } } }, participations: { none: {} } }
+  const inKeptBody = { memberships: { some: { body: keptBodies(actor) } } }
+  return {
+    AND: NO_GUEST,
+    OR: [{ participations: { some: { event } } }, left, inKeptBody, { users: { some: { id: actorId(actor) } } }],
+  }
+}
+
+/** The person of this name and phone: the one on the event's list, or else the oldest whom the actor may join. */
+export async function knownPerson(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  { name, phone }: { name: string; phone: string },
+): Promise<Person | null> {
+  if (phone === "") return null
+  const listed = await tx.person.findFirst({ where: { name, phone, participations: { some: { eventId } } } })
+  if (listed) return listed
+  return tx.person.findFirst({
+    where: { name, phone, AND: await joinablePersons(tx, actor) },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  })
+}
+
+/** The persons whom the actor may join and who have one of these names, however it is spaced or annotated. Oldest first. */
+export async function personsNamed(tx: Tx, actor: Actor, names: readonly string[]): Promise<Person[]> {
+  const keys = [...new Set(names.map(nameKey))].filter((key) => key !== "")
+  if (keys.length === 0) return []
+  // The same as `nameKey`, for names that are stored normalised.
+  const named = await tx.$queryRaw<{ id: string }[]>`
+    SELECT id FROM "Person" WHERE name = ANY(${[...keys, ...names.map(normaliseName)]})
+      OR lower(replace(split_part(name, '（', 1), ' ', '')) = ANY(${keys})`
+  return tx.person.findMany({
+    where: { id: { in: named.map(({ id }) => id) }, AND: await joinablePersons(tx, actor) },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  })
+}

@@ -1,0 +1,93 @@
+import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { printFontCoverage } from "@/lib/platform/fonts"
+import { displayNames } from "../rules/display-names"
+import { maskedPhone } from "../rules/masked-phone"
+import { strokePlaces } from "../rules/name-order"
+import { openPart } from "../rules/open-part"
+import { inView, type RosterPage, rosterPage } from "../rules/roster-page"
+import type { GroupRow, RosterPerson, RosterRow } from "../schema"
+import type { RosterView } from "../schema/roster-view"
+import { withHanging } from "./hanging"
+import { groupedPeople, groupsOf } from "./participants"
+import { knownSearchKey } from "./search-keys"
+
+export type Roster = {
+  event: EventAccess["event"]
+  mayEdit: boolean
+  maySeePersonal: boolean
+  groups: GroupRow[]
+  rows: RosterPerson[]
+}
+
+/**
+ * The whole list of people. Personal data only for actors who may see it. Null when the actor may not see the event.
+ */
+export async function rosterFor(actor: Actor, eventId: string): Promise<Roster | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return null
+  const { event, membership } = access
+  const maySeePersonal = maySeePersonalData(actor, membership)
+  const [groups, listed] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
+  const places = strokePlaces(listed, event.settings)
+  const names = displayNames(listed)
+  const coverage = printFontCoverage()
+  const rows = listed.map(
+    (person, index): RosterPerson =>
+      // Adds to the row that was just read: copying dozens of fields of thousands of people takes longer than reading them.
+      Object.assign(maySeePersonal ? person : openPart(person), {
+        displayName: names.get(person.id) ?? person.name,
+        groupId: person.groupId ?? "",
+        groupPosition: person.groupId === null ? 9999 : person.groupPosition,
+        searchKey: knownSearchKey(person.name),
+        strokePlace: places[index] ?? 0,
+        missingGlyphs: missingGlyphs(person.name, coverage),
+      }),
+  )
+  return { event, mayEdit: mayEditArea(actor, membership, "people"), maySeePersonal, groups, rows }
+}
+
+/** One page of the list, with masked phones if the office wants that. Null when the actor may not see the event. */
+export async function rosterPageFor(
+  actor: Actor,
+  eventId: string,
+  view: RosterView,
+): Promise<(Omit<Roster, "rows"> & RosterPage<RosterRow>) | null> {
+  const roster = await rosterFor(actor, eventId)
+  if (!roster) return null
+  const { rows, ...rest } = roster
+  const page = rosterPage(rows, view)
+  const [hanging, { maskPhones }] = await Promise.all([withHanging(eventId, page.rows), officeSettingsOf()])
+  return {
+    ...rest,
+    ...page,
+    rows: maskPhones ? hanging.map((row) => ({ ...row, phone: maskedPhone(row.phone) })) : hanging,
+  }
+}
+
+/** All people in a view, for "select all". Null when the event does not exist or the actor may not edit it. */
+export async function selectableFor(
+  actor: Actor,
+  eventId: string,
+  view: RosterView,
+): Promise<Pick<RosterRow, "id" | "displayName" | "hanging">[] | null> {
+  const roster = await rosterFor(actor, eventId)
+  if (!roster?.mayEdit) return null
+  const people = await withHanging(eventId, inView(roster.rows, view))
+  return people.map(({ id, displayName, hanging }) => ({ id, displayName, hanging }))
+}
+
+/** One person of the event. Null when the person does not exist or the actor may not see the event. */
+export async function rosterPersonFor(
+  actor: Actor,
+  eventId: string,
+  id: string,
+): Promise<(Omit<Roster, "rows"> & { person: RosterRow }) | null> {
+  const roster = await rosterFor(actor, eventId)
+  const found = roster?.rows.filter((person) => person.id === id) ?? []
+  const [person] = await withHanging(eventId, found)
+  return roster && person ? { ...roster, person } : null
+}

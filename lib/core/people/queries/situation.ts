@@ -1,0 +1,55 @@
+import { z } from "zod"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
+import type { Tx } from "@/lib/platform/db"
+import { printFontCoverage } from "@/lib/platform/fonts"
+import type { OfficePerson } from "../rules/import/known"
+import type { ImportSituation } from "../rules/import/plan"
+import { personsNamed } from "./joinable"
+import { keptElsewhere } from "./kept-elsewhere"
+import { groupsOf, listedPeople } from "./participants"
+
+const saidBefore = z.record(z.string(), z.string()).catch({})
+
+/** The people of the directory whom rows of these names may mean, without those who are `listed`. `bodies`: whose list it is. */
+export async function officePeopleNamed(
+  tx: Tx,
+  actor: Actor,
+  names: readonly string[],
+  listed: readonly { personId: string }[],
+  bodies: Prisma.BodyWhereInput,
+): Promise<OfficePerson[]> {
+  const onList = new Set(listed.map(({ personId }) => personId))
+  const people = (await personsNamed(tx, actor, names)).filter(({ id }) => !onList.has(id))
+  const members = await tx.bodyMember.findMany({ where: { body: bodies }, select: { personId: true } })
+  const memberIds = new Set(members.map(({ personId }) => personId))
+  return people.map(({ id, name, phone, unit, post, sex }) => ({
+    id,
+    name,
+    phone,
+    unit,
+    post,
+    sex,
+    member: memberIds.has(id),
+  }))
+}
+
+/** The data an import into this event is compared with. `names`: the names in the file. */
+export async function situationOf(
+  actor: Actor,
+  eventId: string,
+  names: readonly string[],
+  tx: Tx,
+): Promise<ImportSituation> {
+  const coverage = printFontCoverage()
+  const existing = await listedPeople(eventId, tx)
+  const groups = await groupsOf(eventId, tx)
+  const ownBody = { OR: [{ events: { some: { id: eventId } } }, { takenBy: { some: { eventId } } }] }
+  const officePeople = await officePeopleNamed(tx, actor, names, existing, ownBody)
+  const rows = await tx.participation.findMany({ where: { eventId }, select: { id: true, imported: true } })
+  const imported = new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)]))
+  const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
+  const kept = await keptElsewhere(tx, actor, eventId, personIds)
+  return { existing, imported, groups, officePeople, kept, missingGlyphs: (text) => missingGlyphs(text, coverage) }
+}

@@ -1,0 +1,194 @@
+import { enumerated, phrases } from "@/lib/kernel/listed"
+import { yesOrNo } from "@/lib/kernel/yes-no"
+import { POST, usualOrder } from "@/lib/core/names/rules/behind"
+import { compatibilityIdeographs, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
+import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { NAME_LIMIT, type Sex } from "../../schema"
+import { type FieldName, fieldOf } from "../../schema/fields"
+import { needsFrom } from "../needs"
+import { personPhone } from "../phone"
+import type { ImportField } from "./fields"
+
+/** Collects the problems of a row by cell. */
+export type Complain = (
+  field: ImportField | null,
+  code: string,
+  severity: CellProblem["severity"],
+  data?: CellProblem["data"],
+) => void
+
+/** A cell as trimmed half-width text on one line. A formula is an error, except in fields where it does no harm. */
+export function plainText(field: ImportField, cell: Cell | undefined, limit: number, complain: Complain): string {
+  if (isFormula(cell)) {
+    complain(field, field === "name" ? "formula_name" : "formula_cell", "error")
+    return ""
+  }
+  const text = textOf(cell).replace(/\s+/gu, " ").trim()
+  if (saysNone(text)) return ""
+  if (text.length > limit) complain(field, "too_long", "error", { limit })
+  return text.slice(0, limit)
+}
+
+const FORMULA_START = /^[=+\-@＝＋－＠]/u
+const ODD_IN_NAME = /[\p{N}\p{S}!?;:,.，。；：！？、/\\|"“”*#%&]/u
+
+/** 张三 局长: a post behind the name, parted from it by a space. */
+const POST_BEHIND = new RegExp(`^(\\p{Script=Han}{2,4})\\s+(${POST}|先生|女士|同志)$`, "u")
+const SEVERAL = /\p{Script=Han}{2,4}\s*[、,，;；/\n]\s*\p{Script=Han}{2,4}/u
+
+/**
+ * The name of somebody whose family and given names stand in two columns: 张 + 伟 → 张伟, Zhang + Wei → Wei Zhang. A name
+ * that already is whole stays.
+ */
+export function wholeName(family: Cell | undefined, given: Cell | undefined): Cell {
+  if (isBlank(given) || isFormula(given) || isFormula(family)) return family ?? null
+  const last = textOf(family).trim()
+  const first = textOf(given).trim()
+  if (last === "") return first
+  const chinese = /\p{Script=Han}/u.test(last + first)
+  if (chinese ? last !== first && last.endsWith(first) : last.split(/\s+/).includes(first)) return last
+  return chinese ? last + first : `${first} ${last}`
+}
+
+/** What stands in place of a name as long as nobody has been named. */
+const NOBODY_YET = /^[(（【[]?\s*(?:待定|待补|待补选|待确定|空缺|暂缺|缺额|出缺)\s*[)）】\]]?$/u
+
+/** `post`: what stood behind the name in the same cell. */
+export type ReadName = { name: string; sex: Sex | null; ethnicity: string; annotation: string; post: string }
+
+export const NO_NAME: ReadName = { name: "", sex: null, ethnicity: "", annotation: "", post: "" }
+
+/** The normalised name. A remark in brackets is read separately: （女，回族） is sex and ethnicity. */
+export function readName(cell: Cell | undefined, complain: Complain): ReadName {
+  if (isFormula(cell) || FORMULA_START.test(textOf(cell).trim())) {
+    complain("name", "formula_name", "error")
+    return NO_NAME
+  }
+  const raw = usualOrder(
+    textOf(cell)
+      .trim()
+      .replace(/^\d{1,4}\s*[.．、]\s*(?=\p{Script=Han})/u, ""),
+  )
+  if (raw === "" || NOBODY_YET.test(raw)) {
+    complain("name", "empty_name", "error")
+    return NO_NAME
+  }
+  if (/[<>＜＞]/u.test(raw)) complain("name", "markup_name", "error")
+  if (raw.length > NAME_LIMIT) complain("name", "too_long", "error", { limit: NAME_LIMIT })
+  if (raw.length <= NAME_LIMIT && SEVERAL.test(raw)) complain("name", "several_names", "error")
+  const behind = raw.length <= NAME_LIMIT ? POST_BEHIND.exec(raw) : null
+  const { name, annotation } = splitAnnotation(behind?.[1] ?? raw.slice(0, NAME_LIMIT * 2))
+  const title = behind?.[2] ?? ""
+  const post = /^(?:先生|女士|同志)$/.test(title) ? "" : title
+  if (post !== "") complain("name", "post_behind_name", "warning", { post })
+  if (name === "") complain("name", "empty_name", "error")
+  else if (ODD_IN_NAME.test(name) && !/[<>＜＞]/u.test(raw)) complain("name", "odd_name", "warning")
+  for (const char of compatibilityIdeographs(name)) complain("name", "compatibility_character", "warning", { char })
+  const parts = annotation.split(/[，,、；\s]+/u).filter(Boolean)
+  const sex = parts.includes("女") ? "FEMALE" : parts.includes("男") ? "MALE" : null
+  const ethnicity = parts.find((part) => /^.{1,5}族$/u.test(part)) ?? ""
+  const others = parts.filter((part) => !["男", "女", ethnicity].includes(part))
+  const rest = phrases(others, "zh-CN")
+  const sexOfTitle = title === "先生" ? "MALE" : title === "女士" ? "FEMALE" : null
+  return { name: name.slice(0, NAME_LIMIT), sex: sex ?? sexOfTitle, ethnicity, annotation: rest, post }
+}
+
+const SEX_WORDS: Readonly<Record<string, Sex>> = {
+  男: "MALE",
+  男性: "MALE",
+  m: "MALE",
+  male: "MALE",
+  女: "FEMALE",
+  女性: "FEMALE",
+  f: "FEMALE",
+  female: "FEMALE",
+}
+
+export function readSex(text: string, complain: Complain): Sex | null {
+  if (text === "") return null
+  const sex = SEX_WORDS[text.normalize("NFKC").toLowerCase()]
+  if (!sex) complain("sex", "unknown_sex", "error", { value: text.slice(0, 20) })
+  return sex ?? null
+}
+
+/** 汉 → 汉族; other text is unchanged. */
+export const readEthnicity = (text: string): string =>
+  /^(?:汉|壮|满|回|苗|土家|彝|蒙古|藏|布依|侗|瑶|朝鲜|白|哈尼|哈萨克|黎|傣|畲|傈僳|维吾尔)$/u.test(text)
+    ? `${text}族`
+    : text
+
+export function readPhone(cell: Cell | undefined, complain: Complain): string {
+  if (isFormula(cell)) {
+    complain("phone", "formula_cell", "error")
+    return ""
+  }
+  if (saysNone(textOf(cell))) return ""
+  const read = personPhone(typeof cell === "boolean" ? String(cell) : (cell ?? ""))
+  if ("phone" in read) return read.phone
+  // Only the phone is left out.
+  complain("phone", read.problem, "warning", { value: textOf(cell).slice(0, 40) })
+  return ""
+}
+
+export function readEmail(written: string, complain: Complain): string {
+  const text = written.normalize("NFKC").replace(/[;,]$/, "")
+  if (text === "" || /^[^\s@<>]+@[^\s@<>]+\.[^\s@<>]+$/u.test(text)) return text
+  complain("email", "bad_email", "warning")
+  return ""
+}
+
+export function readRank(text: string, complain: Complain): number | null {
+  if (text === "") return null
+  const rank = /^第?(\d{1,4})[位名号]?$/u.exec(text.normalize("NFKC"))?.[1]
+  if (rank && Number(rank) > 0) return Number(rank)
+  complain("rank", "bad_rank", "error", { value: text.slice(0, 20) })
+  return null
+}
+
+/** 主席团成员、秘书长 → 秘书长. 是 and √ mean a member. */
+export function readPresidiumDuty(text: string, complain: Complain): string {
+  if (/^[-—/]?$/u.test(text) || yesOrNo(text) === false) return ""
+  if (/秘书长/u.test(text) && !/副秘书长/u.test(text)) return "秘书长"
+  if (/常务/u.test(text)) return "常务主席"
+  if (/成员|主席团/u.test(text) || (yesOrNo(text) && !/\d/u.test(text))) return "成员"
+  complain("presidiumDuty", "unknown_presidium_duty", "error", { value: text.slice(0, 20) })
+  return ""
+}
+
+const NO_DIET = /^(?:没有?|无|否|正常|普通|均可|都可以?|不限|无?忌口|none)(?:任何|特殊|饮食)*(?:忌口|禁忌|要求|需求)?$/
+
+/** 清真┋不吃辣, as questionnaires join several answers → halal; 海鲜过敏 stays as written. What finds no room is named. */
+export function readDiet(text: string, complain: Complain): string {
+  const parts = text.split(/[┋|,，、;；/\s]+/).filter((part) => part !== "" && !NO_DIET.test(part))
+  const { diet } = needsFrom(text)
+  const others = enumerated(parts.filter((part) => needsFrom(part).diet === ""))
+  const fits = diet === "" && others.length <= (fieldOf("diet").limit ?? 0) && !/^\d*$/.test(others)
+  if (others !== "" && !fits) complain("diet", "diet_unread", "warning", { value: others.slice(0, 60) })
+  return fits ? others : diet
+}
+
+/** The value of a field without a reader of its own. Invalid values are errors. */
+export function readValue(field: FieldName, text: string, complain: Complain): string | number | boolean | null {
+  const { kind, choices, input, blank } = fieldOf(field)
+  if (text === "" || kind === "line" || kind === "paragraph") return text || blank
+  const plain = text.normalize("NFKC")
+  const ticked = kind === "tick" ? (/^[-—/]$/u.test(plain) ? false : yesOrNo(plain, "needed")) : null
+  if (ticked !== null) return ticked
+  if (kind === "number" && input.safeParse(Number(plain)).success) return Number(plain)
+  if (kind === "choice" && choices?.includes(plain)) return plain
+  complain(field, "unknown_value", "error", { value: text.slice(0, 20) })
+  return blank
+}
+
+const GROUP_NUMERALS = "一二三四五六"
+
+/** 第一组, 1, 一组 → 一. */
+export function readExecutiveGroup(text: string, complain: Complain): string {
+  const bare = text.normalize("NFKC").replace(/[第组\s]/gu, "")
+  if (/^[-—/]?$/u.test(bare) || yesOrNo(bare) === false) return ""
+  const numeral = /^[1-6]$/u.test(bare) ? (GROUP_NUMERALS[Number(bare) - 1] ?? "") : bare
+  if (numeral.length === 1 && GROUP_NUMERALS.includes(numeral)) return numeral
+  complain("executiveGroup", "unknown_executive_group", "error", { value: text.slice(0, 20) })
+  return ""
+}

@@ -1,0 +1,139 @@
+import type { FileNote } from "@/lib/kernel/file-note"
+import { isChain } from "@/lib/kernel/words"
+import { isRemark } from "@/lib/kernel/sheets/records"
+import { below, headingOf, type ListHeading } from "./headings"
+import { FIELD_LABEL, isNameLike, labelCells, peopleIn, type Word, wordsIn } from "./line"
+import type { PersonRecord, SheetPeople } from "./sheet-people"
+import { NUMBERING } from "./words"
+
+const ASIDE =
+  /^(?:[（(][^()（）]*[)）]$|[-—=_*~]{3,}$|[（(]?例如?[\s:：]|(?:会议)?(?:时\s*间|地\s*点|日\s*期)\s*[:：]|\d{4}\s*年[\d\s月日]*$)/u
+
+const isLoneUnit = ([word, ...others]: readonly Word[], next: readonly Word[]): boolean =>
+  others.length === 0 &&
+  (word?.kind === "unit" ? next.some(isNameLike) : word?.kind === "either" && next.filter(isNameLike).length > 2)
+
+/** True when the lines are numbered, or more of them have one name with details than have several names. */
+function hasOnePerLine(lines: readonly string[], words: readonly (readonly Word[])[]): boolean {
+  const longer = words.flatMap((own, index) => (own.length > 1 ? { own, line: lines[index] ?? "" } : []))
+  const single = longer.filter(({ own, line }) => {
+    const names = own.filter(({ kind }) => kind === "name").length
+    return names === 1 || (names === 2 && NUMBERING.test(line))
+  })
+  return single.length * 2 > longer.filter(({ own }) => own.some(({ kind }) => kind === "name")).length
+}
+
+const MOST_JOINED = 12
+const NAME_LABEL = /^[\d.、\s]*姓\s*名\s*[:：]/u
+
+/** A remark that is broken over two lines, and the lines 单位：… below 姓名：…, join the line above. Their own stay, blank. */
+function joined(written: readonly string[]): string[] {
+  const lines = written.map((line) => line.trim())
+  let last = 0
+  for (const [index, line] of lines.entries()) {
+    const above = index > 0 ? (lines[last] ?? "") : ""
+    const isDetail = NAME_LABEL.test(above) && !NAME_LABEL.test(line) && line.search(FIELD_LABEL) === 0
+    const isRest = /[(（][^()（）]{0,20}$/u.test(above) && /^[^()（）]{0,20}[)）]/u.test(line) && !NUMBERING.test(line)
+    if ((isDetail || isRest) && index - last < MOST_JOINED) {
+      lines[last] = `${above}${isDetail ? " " : ""}${line}`
+      lines[index] = ""
+    } else if (line !== "") last = index
+  }
+  return lines
+}
+
+/** Reads the lines of a list from the top, and remembers the headings that it has passed. */
+class LineReader {
+  readonly people: PersonRecord[] = []
+  readonly remarks: PersonRecord[] = []
+  readonly counted: { group: string; stated: number; count: number }[] = []
+  private above: Record<string, string> = {}
+  /** 副团长： on a line of its own holds for the next line only. */
+  private label: Record<string, string> = {}
+
+  constructor(private readonly onePerLine: boolean) {}
+
+  remark(row: number, line: string): void {
+    this.remarks.push({ row, cells: {}, alone: line })
+  }
+
+  private head(heading: ListHeading): void {
+    this.above = below(this.above, heading)
+    if (heading.stated !== null) this.counted.push({ group: heading.value, stated: heading.stated, count: 0 })
+  }
+
+  /** `next`: the words of the line below. */
+  read(row: number, line: string, words: readonly Word[], next: readonly Word[]): void {
+    const [first] = words
+    const heading = headingOf(line)
+    if (heading) this.head(heading)
+    else if (!first || isRemark(line) || ASIDE.test(line)) this.remark(row, line)
+    else if (!/^\d/u.test(line) && isLoneUnit(words, next))
+      this.head({ field: "groupName", value: first.text, stated: null })
+    else this.readLabelled(row, line, first, words)
+  }
+
+  private readLabelled(row: number, line: string, first: Word, words: readonly Word[]): void {
+    // A label that is a heading holds for the lines below it too: a long list is broken into lines.
+    const labelled = first.label ? headingOf(first.text) : null
+    if (labelled) this.head(labelled)
+    else if (first.label) delete this.above.away
+    if (first.label && words.length === 1 && !("remark" in labelCells(first))) this.label = labelCells(first)
+    else this.readPeople(row, line, words)
+  }
+
+  private readPeople(row: number, line: string, words: readonly Word[]): void {
+    const found = peopleIn(words, this.onePerLine)
+    const unsure = found.every(({ problems }) => problems.some(({ code }) => code === "unsure_name"))
+    const isSentence = found.length === 0 || (unsure && words.some(({ kind }) => kind === "other"))
+    if (isSentence && this.people.length === 0 && !NUMBERING.test(line)) {
+      this.remark(row, line)
+      return
+    }
+    if (found.length === 0) {
+      const data = { value: line.slice(0, 60) }
+      const problem = { field: "name", code: "line_without_name", severity: "error", data } as const
+      this.people.push({ row, cells: { name: line }, problems: [problem] })
+    }
+    const labels = new Set(words.filter(({ label }) => label).map(({ text }) => text))
+    for (const [part, person] of found.entries()) {
+      const cells = { ...this.above, ...this.label, ...person.cells }
+      const labelled = "unit" in this.label || labels.has(cells.unit ?? "")
+      this.people.push({ row, ...(part > 0 ? { part } : {}), cells, problems: person.problems, labelled })
+      const counted = this.counted.at(-1)
+      if (counted && counted.group === cells.groupName) counted.count += 1
+    }
+    this.label = {}
+  }
+}
+
+/**
+ * The people of a list that has no columns: a name in each line or many, with or without details, below headings of
+ * delegations. Every line becomes people, a heading, a remark or an error.
+ */
+export function readNameLines(written: readonly string[]): SheetPeople {
+  const lines = joined(written)
+  const start = isChain(lines) ? lines.findIndex((line) => /^1\s*[.．、]/u.test(line)) : 0
+  const words = lines.map((line, index) => (index < start ? [] : wordsIn(line)))
+  const reader = new LineReader(hasOnePerLine(lines, words))
+  for (const [index, line] of lines.entries()) {
+    const next = words[index + 1]?.length ? words[index + 1] : words[index + 2]
+    if (line === "") continue
+    if (index < start) reader.remark(index + 1, line)
+    else reader.read(index + 1, line, words[index] ?? [], next ?? [])
+  }
+  const { people, remarks, counted } = reader
+  const differing = counted.filter(({ stated, count }) => stated !== count)
+  return { people, remarks, notes: differing.map((data): FileNote => ({ code: "count_differs", data })) }
+}
+
+/** True when what was read looks like a list of people, and not like some other text in which a few words could be names. */
+export function isNameList({ people }: SheetPeople): boolean {
+  const doubted = people.filter(({ problems = [] }) =>
+    problems.some(({ code }) => code === "line_without_name" || code === "unsure_name"),
+  )
+  const bare = people.every(
+    ({ cells, problems = [] }) => Object.keys(cells).length === 1 && problems[0]?.severity !== "error",
+  )
+  return people.length > 0 && (doubted.length * 2 <= people.length || (bare && people.length > 2))
+}

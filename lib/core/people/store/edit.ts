@@ -1,0 +1,199 @@
+import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { MadeStep } from "@/lib/core/undo-steps/schema"
+import { knownPerson } from "../queries/joinable"
+import { keptElsewhere } from "../queries/kept-elsewhere"
+import { type GroupedPerson, groupedPeople } from "../queries/participants"
+import { cleanValues, type ValueRefusal } from "../rules/clean"
+import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
+import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
+import { inParts } from "./in-parts"
+import { keepListed, keepPatch } from "./keep"
+import { participationData, personData } from "./person-data"
+import { tellOtherEvents } from "./shared-details"
+
+export type EditRefusal =
+  | DraftRefusal
+  | { readonly code: "person_in_register" }
+  | ValueRefusal
+  | { readonly code: "no_such_person" }
+  | { readonly code: "no_such_group" }
+  | { readonly code: "already_listed"; readonly name: string }
+  | { readonly code: "details_elsewhere"; readonly name: string }
+
+/** The name of the group, "" for none, null when the event has no such group. */
+async function groupNameOf(tx: Tx, eventId: string, groupId: string): Promise<string | null> {
+  if (groupId === "") return ""
+  const group = await tx.group.findFirst({ where: { id: groupId, eventId }, select: { name: true } })
+  return group?.name ?? null
+}
+
+/**
+ * Adds a person by hand. An existing person of the office is reused only when name and phone are both equal and the
+ * actor may join them; `kept`: that person's own details belong to other events too, which the actor may not edit, and
+ * stay as they are. Refuses somebody who is already in the event. Refusals: no_such_event, not_allowed, no_such_group,
+ * already_listed, name_empty, phone_wrong.
+ */
+export const createParticipant = (actor: Actor, ask: ParticipantInput & { eventId: string }) =>
+  inTransaction((tx) => addParticipant(tx, actor, ask))
+
+/** createParticipant as part of a larger change, in the caller's transaction. */
+export async function addParticipant(
+  tx: Tx,
+  actor: Actor,
+  ask: ParticipantInput & { eventId: string },
+): Promise<Outcome<{ id: string; kept: boolean }, EditRefusal>> {
+  const opened = await openDraft(tx, actor, ask.eventId, "people")
+  if (!opened.ok) return opened
+  const cleaned = cleanValues(ask)
+  if (!cleaned.ok) return cleaned
+  const values = cleaned.value
+  const { eventId } = ask
+  if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
+  const known = await knownPerson(tx, actor, eventId, values)
+  if (known && (await tx.participation.findFirst({ where: { eventId, personId: known.id }, select: { id: true } })))
+    return refuse({ code: "already_listed", name: values.name })
+  const kept = known !== null && (await keptElsewhere(tx, actor, eventId, [known.id])).has(known.id)
+  const person = known ?? (await tx.person.create({ data: personData(values) }))
+  if (known && !kept) {
+    const after = personData(values)
+    await tx.person.update({ where: { id: known.id }, data: after })
+    await tellOtherEvents(tx, actor, eventId, [
+      { personId: known.id, name: known.name, before: personData(known), after },
+    ])
+  }
+  const groupId = values.groupId || null
+  const row = await tx.participation.create({
+    data: { eventId, personId: person.id, groupId, ...participationData(values) },
+  })
+  const subject = { kind: "participation", id: row.id, title: values.name }
+  await writeAudit(tx, actor, { eventId, action: "people.create", subject, after: { ...values } })
+  // Details that were changed for other events, too, would stay behind.
+  if (!known || kept) await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, [row.id]), "people_added")
+  return accept({ id: row.id, kept })
+}
+
+const shown = (person: ListedPerson, patch: object) =>
+  Object.fromEntries(
+    Object.keys(patch).map((field) => [
+      field,
+      field === "groupId" ? person.groupName : person[field as keyof ListedPerson],
+    ]),
+  )
+
+/** Somebody else of the event who would have the same name and phone. */
+export async function twinOf(tx: Tx, eventId: string, person: ListedPerson, patch: ParticipantPatch): Promise<boolean> {
+  const { name = person.name, phone = person.phone } = patch
+  if (phone === "") return false
+  const other = { name, phone, id: { not: person.personId }, participations: { some: { eventId } } }
+  return (await tx.person.findFirst({ where: other, select: { id: true } })) !== null
+}
+
+/**
+ * Applies a patch to people of one event, with one audit row per changed person. Returns the number of changed people, and
+ * how it is taken back.
+ */
+export async function patchPeople(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  people: readonly GroupedPerson[],
+  patch: ParticipantPatch,
+  action = "people.update",
+): Promise<Outcome<{ changed: number; made: MadeStep }, EditRefusal>> {
+  const { groupId, ...rest } = patch
+  const groupName = groupId === undefined ? undefined : await groupNameOf(tx, eventId, groupId)
+  if (groupName === null) return refuse({ code: "no_such_group" })
+  const wanted = Object.entries(rest)
+  const changed = people.filter(
+    (person) =>
+      wanted.some(([field, value]) => person[field as keyof ListedPerson] !== value) ||
+      (groupName !== undefined && person.groupName !== groupName),
+  )
+  if (changed.length === 0) return accept({ changed: 0, made: null })
+  const pick = (fields: readonly string[]) => Object.fromEntries(wanted.filter(([field]) => fields.includes(field)))
+  const ofPerson = pick(PERSON_FIELDS)
+  const ofParticipation = {
+    ...pick(PARTICIPATION_FIELDS),
+    ...(groupId === undefined ? {} : { groupId: groupId || null }),
+  }
+  const personIds = changed.map(({ personId }) => personId)
+  const ids = changed.map(({ id }) => id)
+  if (Object.keys(ofPerson).length > 0) {
+    const renewed = changed.filter((person) =>
+      Object.entries(ofPerson).some(([field, value]) => person[field as keyof ListedPerson] !== value),
+    )
+    const kept = await keptElsewhere(
+      tx,
+      actor,
+      eventId,
+      renewed.map(({ personId }) => personId),
+    )
+    const first = renewed.find(({ personId }) => kept.has(personId))
+    if (first) return refuse({ code: "details_elsewhere", name: first.name })
+    await tx.person.updateMany({ where: { id: { in: personIds } }, data: ofPerson })
+    await tellOtherEvents(
+      tx,
+      actor,
+      eventId,
+      renewed.map((person) => ({
+        personId: person.personId,
+        name: person.name,
+        after: ofPerson,
+        before: Object.fromEntries(Object.keys(ofPerson).map((field) => [field, person[field as keyof ListedPerson]])),
+      })),
+    )
+  }
+  if (Object.keys(ofParticipation).length > 0)
+    await tx.participation.updateMany({ where: { id: { in: ids } }, data: ofParticipation })
+  const after = { ...rest, ...(groupName === undefined ? {} : { groupId: groupName }) }
+  const records = changed.map((person): AuditRecord => {
+    const subject = { kind: "participation", id: person.id, title: person.name }
+    return { eventId, action, subject, before: shown(person, after), after }
+  })
+  for (const part of inParts(records)) await writeAudits(tx, actor, part)
+  return accept({ changed: changed.length, made: await keepPatch(tx, actor, eventId, changed, patch) })
+}
+
+/**
+ * Changes fields of one person (from the form or an edited cell). Returns the patch as stored. Refusals as in
+ * createParticipant, no_such_person, and details_elsewhere: the person's own details belong to another event too, whose
+ * people the actor may not edit.
+ */
+export const updateParticipant = (actor: Actor, ask: PatchAsk) =>
+  inTransaction((tx) => patchParticipant(tx, actor, ask))
+
+type PatchAsk = { eventId: string; id: string; patch: ParticipantPatch }
+
+/** updateParticipant as part of a larger change, in the caller's transaction. */
+export async function patchParticipant(
+  tx: Tx,
+  actor: Actor,
+  ask: PatchAsk,
+): Promise<Outcome<{ changed: number; made: MadeStep; patch: ParticipantPatch }, EditRefusal>> {
+  const opened = await openDraft(tx, actor, ask.eventId, "people")
+  if (!opened.ok) return opened
+  const [person] = await groupedPeople(ask.eventId, tx, [ask.id])
+  if (!person) return refuse({ code: "no_such_person" })
+  const cleaned = cleanValues(ask.patch)
+  if (!cleaned.ok) return cleaned
+  if (await twinOf(tx, ask.eventId, person, cleaned.value))
+    return refuse({ code: "already_listed", name: cleaned.value.name ?? person.name })
+  const written = await patchPeople(tx, actor, ask.eventId, [person], cleaned.value)
+  return written.ok ? accept({ ...written.value, patch: cleaned.value }) : written
+}
+
+/**
+ * Sets the same category, group, duty, diet … for several people. `changed` = the number of people whose data changed.
+ */
+export const bulkUpdate = (actor: Actor, ask: { eventId: string; ids: string[]; patch: ParticipantPatch }) =>
+  inTransaction<Outcome<{ changed: number; made: MadeStep }, EditRefusal>>(async (tx) => {
+    const opened = await openDraft(tx, actor, ask.eventId, "people")
+    if (!opened.ok) return opened
+    const people = await groupedPeople(ask.eventId, tx, ask.ids)
+    if (people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
+    return patchPeople(tx, actor, ask.eventId, people, ask.patch)
+  })

@@ -1,0 +1,53 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { knownPerson } from "../queries/joinable"
+import { cleanValues, type ValueRefusal } from "../rules/clean"
+
+/**
+ * Puts a substitute on the event's list, in the group and category of the person they stand for. Somebody of this name
+ * and phone who is on the list already is taken as they are. Returns the participation id. Callers have locked the event
+ * and asked whether the actor may do it.
+ */
+export async function putSubstitute(
+  tx: Tx,
+  actor: Actor,
+  participationId: string,
+  substitute: { name: string; post: string; phone: string; email?: string },
+): Promise<Outcome<{ id: string }, ValueRefusal>> {
+  const cleaned = cleanValues(substitute)
+  if (!cleaned.ok) return cleaned
+  const { name, post, phone, email } = cleaned.value
+  const represented = await tx.participation.findUniqueOrThrow({
+    where: { id: participationId },
+    select: { eventId: true, groupId: true, category: true, person: { select: { name: true } } },
+  })
+  const { eventId, groupId, category, person } = represented
+  const known = await knownPerson(tx, actor, eventId, { name, phone })
+  const same = known ? { personId: known.id } : { standsForId: participationId, person: { name } }
+  const listed = await tx.participation.findFirst({ where: { eventId, ...same }, select: { id: true } })
+  if (listed) return accept(listed)
+  const { id: personId } = known ?? (await tx.person.create({ data: { name, post, phone, email } }))
+  const { id } = await tx.participation.create({
+    data: { eventId, personId, groupId, category, standsForId: participationId },
+  })
+  const subject = { kind: "participation", id, title: name }
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "people.substitute",
+    subject,
+    after: { name, post, represents: person.name },
+  })
+  return accept({ id })
+}
+
+/**
+ * Takes a substitute off the list, with their seats, once they represent nobody any more. Somebody who was on the list
+ * anyway stays.
+ */
+export async function removeSubstitute(tx: Tx, participationId: string): Promise<void> {
+  await tx.participation.deleteMany({
+    where: { id: participationId, standsForId: { not: null }, represents: { none: { endedAt: null } } },
+  })
+}

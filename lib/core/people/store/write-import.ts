@@ -1,0 +1,141 @@
+import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Tx } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { saidBy } from "../rules/import/changes"
+import type { ImportPlan, PlannedCreate } from "../rules/import/plan"
+import { groupKindOf, type PersonValues } from "../schema"
+import { inParts } from "./in-parts"
+import { participationData, personData } from "./person-data"
+import { type ChangedDetails, tellOtherEvents } from "./shared-details"
+
+type GroupIds = ReadonlyMap<string, string>
+const groupIdKey = (kind: string, name: string): string => `${kind}\n${name}`
+
+/** Creates the new groups after the existing ones. Returns the ids of all groups by kind and name. */
+async function writeGroups(tx: Tx, eventId: string, plan: ImportPlan): Promise<GroupIds> {
+  const existing = await tx.group.findMany({
+    where: { eventId },
+    select: { id: true, kind: true, name: true, position: true },
+  })
+  let position = Math.max(0, ...existing.map((group) => group.position))
+  const added = plan.newGroups.map(({ kind, name, shortName }) => ({
+    id: newId(),
+    eventId,
+    kind,
+    name,
+    shortName,
+    position: ++position,
+  }))
+  if (added.length > 0) await tx.group.createMany({ data: added })
+  return new Map([...existing, ...added].map((group) => [groupIdKey(group.kind, group.name), group.id]))
+}
+
+const groupIdOf = (groups: GroupIds, values: PersonValues): string | null =>
+  groups.get(groupIdKey(groupKindOf(values.category), values.groupName)) ?? null
+
+/**
+ * Creates the persons of these rows, and gives those who are known what the file says of them. Returns the rows with their
+ * persons. `eventId`: the event whose list it is; "" = none.
+ */
+export async function writePersons(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  create: readonly PlannedCreate[],
+): Promise<(PlannedCreate & { personId: string })[]> {
+  const planned = create.map((row) => ({ ...row, personId: row.personId ?? newId(), known: row.personId !== null }))
+  const people = planned
+    .filter(({ known }) => !known)
+    .map(({ values, personId }) => ({ id: personId, ...personData(values) }))
+  for (const part of inParts(people)) await tx.person.createMany({ data: part })
+  // For a person known from another event, the data in this file is newer.
+  const renewed = planned.filter(({ known, kept }) => known && !kept)
+  const stored = await tx.person.findMany({ where: { id: { in: renewed.map(({ personId }) => personId) } } })
+  const storedOf = new Map(stored.map((person): [string, Readonly<Record<string, unknown>>] => [person.id, person]))
+  const changed: ChangedDetails[] = []
+  for (const { values, personId } of renewed) {
+    const known = storedOf.get(personId) ?? {}
+    const given = Object.entries(personData(values)).filter(
+      ([field, value]) => value !== "" && value !== null && value !== known[field],
+    )
+    if (given.length === 0) continue
+    const after = Object.fromEntries(given)
+    await tx.person.update({ where: { id: personId }, data: after })
+    const before = Object.fromEntries(given.map(([field]) => [field, known[field]]))
+    changed.push({ personId, name: values.name, before, after })
+  }
+  await tellOtherEvents(tx, actor, eventId, changed)
+  return planned
+}
+
+async function writeCreates(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  create: readonly PlannedCreate[],
+  groups: GroupIds,
+): Promise<void> {
+  const participations = (await writePersons(tx, actor, eventId, create)).map(({ row, values, personId }) => ({
+    id: newId(),
+    eventId,
+    personId,
+    groupId: groupIdOf(groups, values),
+    ...participationData(values),
+    imported: saidBy(values, row.given),
+  }))
+  for (const part of inParts(participations)) await tx.participation.createMany({ data: part })
+}
+
+async function writeUpdates(tx: Tx, actor: Actor, eventId: string, plan: ImportPlan, groups: GroupIds): Promise<void> {
+  const records: AuditRecord[] = []
+  const renewed: ChangedDetails[] = []
+  for (const { row, person, changes } of plan.update) {
+    const fields = new Set(changes.map(({ field }) => field))
+    const changed = (data: object) => Object.fromEntries(Object.entries(data).filter(([field]) => fields.has(field)))
+    const ofPerson = changed(personData(row.values))
+    const ofParticipation = changed(participationData(row.values))
+    // A new category may require the other kind of group with the same name.
+    const moved = fields.has("groupName") || (fields.has("category") && row.given.has("groupName"))
+    const group = moved ? { groupId: groupIdOf(groups, row.values) } : {}
+    if (Object.keys(ofPerson).length > 0) {
+      await tx.person.update({ where: { id: person.personId }, data: ofPerson })
+      const { personId, name } = person
+      renewed.push({ personId, name, before: changed(personData(person)), after: ofPerson })
+    }
+    await tx.participation.update({ where: { id: person.id }, data: { ...ofParticipation, ...group } })
+    records.push({
+      eventId,
+      action: "people.import_update",
+      subject: { kind: "participation", id: person.id, title: person.name },
+      before: Object.fromEntries(changes.map(({ field, from }) => [field, from])),
+      after: Object.fromEntries(changes.map(({ field, to }) => [field, to])),
+    })
+  }
+  for (const part of inParts(records)) await writeAudits(tx, actor, part)
+  await tellOtherEvents(tx, actor, eventId, renewed)
+}
+
+/** Keeps what the file says, so that the next import knows what was entered by hand since. */
+async function writeSaid(tx: Tx, { said }: ImportPlan): Promise<void> {
+  const ids = said.map(({ person }) => person.id)
+  const fields = said.map(({ row }) => JSON.stringify(saidBy(row.values, row.given)))
+  if (ids.length > 0)
+    await tx.$executeRaw`
+      UPDATE "Participation" p SET imported = p.imported || v.fields::jsonb
+      FROM unnest(${ids}::text[], ${fields}::text[]) AS v(id, fields) WHERE p.id = v.id`
+}
+
+/** Writes a plan in the caller's transaction. */
+export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: ImportPlan): Promise<void> {
+  const groups = await writeGroups(tx, eventId, plan)
+  await writeCreates(tx, actor, eventId, plan.create, groups)
+  await writeUpdates(tx, actor, eventId, plan, groups)
+  await writeSaid(tx, plan)
+  const ids = plan.renumber.map(({ person }) => person.id)
+  const numbers = plan.renumber.map(({ listNumber }) => listNumber)
+  if (ids.length > 0)
+    await tx.$executeRaw`
+      UPDATE "Participation" p SET "listNumber" = v.number
+      FROM unnest(${ids}::text[], ${numbers}::int[]) AS v(id, number) WHERE p.id = v.id`
+}

@@ -1,0 +1,49 @@
+import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
+import type { Rows } from "@/lib/kernel/tables/table"
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { Presence } from "./rules/at-meeting"
+import { presenceOfRows } from "./rules/stored"
+import type { presenceTables } from "./tables"
+
+type Source = Rows<typeof presenceTables>
+const reads = {
+  Presence: [
+    "id",
+    "participationId",
+    "meetingId",
+    "noticeId",
+    "from",
+    "to",
+    "answer",
+    "reason",
+    "substituteName",
+    "substitutePost",
+    "substituteId",
+    "seenVersion",
+    "saidAt",
+    "decision",
+    "decidedByName",
+    "decidedAt",
+    "endedAt",
+  ],
+} as const satisfies Reads<Source>
+type Read = RowsRead<Source, typeof reads>
+
+export type StandingAnswer = Read["Presence"][number]
+export type PresenceFacts = {
+  /** All answers that have not ended. */
+  readonly answers: readonly StandingAnswer[]
+  /** What holds of the coming of everybody who asked for leave or a substitute. */
+  readonly presence: Presence
+}
+
+function facts(rows: Read): PresenceFacts {
+  const answers = rows.Presence.filter(({ endedAt }) => endedAt === null)
+  const aboutComing = answers.filter(({ noticeId }) => noticeId === null)
+  const asking = new Set(aboutComing.filter(({ answer }) => answer !== "ATTEND").map((row) => row.participationId))
+  const asked = aboutComing.filter(({ participationId }) => asking.has(participationId))
+  const earliestFirst = sortedBy(asked, ({ saidAt, id }) => [millisecondsOf(saidAt), id])
+  return { answers, presence: presenceOfRows(earliestFirst.map((row) => dated(row, "from", "to", "saidAt"))) }
+}
+
+export const presenceFacts = { reads, of: facts }

@@ -1,0 +1,41 @@
+import { mayEditArea } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { CATEGORIES } from "@/lib/core/people/schema/fields"
+import { wordsFor } from "@/lib/platform/messages"
+import type { PresenceFacts } from "../facts"
+import { comingTo } from "../rules/meeting-lists"
+
+/** Who comes, by category, and how many are away. */
+export function meetingLines(
+  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { plan: { participants }, presence }: PlanPart & PresenceFacts,
+): MeetingLine[] {
+  const t = wordsFor(locale, "presence.onPage")
+  const categoryWord = wordsFor(locale, "people.category")
+  const coming = new Set(comingTo(meeting, participants, presence, SEATED_ROLES))
+  const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter((id) => !coming.has(id)).length
+  const byCategory = groupedBy(
+    participants.filter(({ id }) => coming.has(id)),
+    ({ category }) => category,
+  )
+  const counts = CATEGORIES.filter((category) => byCategory.has(category)).map(
+    (category) => `${categoryWord(category)} ${byCategory.get(category)?.length}`,
+  )
+  const href = isSmallMeeting(event) ? `/meetings/${meeting.id}/edit` : `/events/${event.id}/people`
+  return [
+    {
+      stage: "before",
+      order: 20,
+      area: "people",
+      label: t("people"),
+      text: [...counts, ...(away > 0 ? [t("away", { count: away })] : [])].join(" · ") || t("nobody"),
+      state: coming.size > 0 ? "done" : "open",
+      action: mayEditArea(actor, membership, "people") ? { label: t("list"), href } : null,
+    },
+  ]
+}

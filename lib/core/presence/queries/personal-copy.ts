@@ -1,0 +1,20 @@
+import { messageOfData } from "@/lib/kernel/sentence"
+import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+
+export const personalCopy: PersonalCopy = {
+  Presence: async ({ ids, t, locale, stamp, joined }) => {
+    const answers = await db().presence.findMany({
+      where: { participationId: { in: ids } },
+      orderBy: { saidAt: "asc" },
+    })
+    return answers.map((row) => {
+      const answered = t("values.answered", {
+        answer: messageOfData(wordsFor(locale, "notices"), `answers.${row.answer}`),
+      })
+      const value = joined(answered, row.reason, row.substituteName, row.substitutePost, row.substitutePhone)
+      return [t("sections.leave"), stamp(row.saidAt, row.participationId), value]
+    })
+  },
+}

@@ -1,0 +1,94 @@
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
+import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
+
+export type Receipt = {
+  answer: AnswerState
+  reason: string
+  substituteName: string
+  substitutePost: string
+  substitutePhone: string
+  decision: DecisionState
+}
+const NO_ANSWER: Receipt = {
+  answer: "NONE",
+  reason: "",
+  substituteName: "",
+  substitutePost: "",
+  substitutePhone: "",
+  decision: null,
+}
+
+export type AnswerRefusal =
+  | { readonly code: "leave_needs_reason" }
+  | { readonly code: "substitute_needs_name" }
+  | { readonly code: "deputies_attend_in_person" }
+
+export type GivenReceipt = Receipt & { answer: GivenAnswer }
+
+/** What says whether those who attend an event hold a mandate. */
+type Gathering = { readonly kind: string; readonly bodyId: string | null }
+
+/**
+ * Whether somebody else may come instead. Deputies and members of a body attend in person: a mandate cannot be passed on. At a small
+ * meeting of no body, such as a 座谈会, nobody holds one.
+ */
+export const mayBeRepresented = (category: string, event?: Gathering): boolean =>
+  category !== "DEPUTY" || (event !== undefined && isSmallMeeting(event) && event.bodyId === null)
+
+/**
+ * The new state of a receipt after an answer: leave and substitutes need a decision, attending does
+ * not. Repeating the same answer changes nothing (`changed: false`), so that a double tap does not undo an approval; after
+ * a refusal it asks again. `now`: the answer so far, null for none.
+ */
+export function decideAnswer(
+  now: Receipt | null,
+  ask: AnswerFields,
+  category: string,
+  event?: Gathering,
+): Outcome<{ receipt: GivenReceipt; changed: boolean }, AnswerRefusal> {
+  if (ask.answer === "LEAVE" && ask.reason === "") return refuse({ code: "leave_needs_reason" })
+  if (ask.answer === "SUBSTITUTE" && (ask.substituteName === "" || ask.substitutePost === ""))
+    return refuse({ code: "substitute_needs_name" })
+  if (ask.answer === "SUBSTITUTE" && !mayBeRepresented(category, event))
+    return refuse({ code: "deputies_attend_in_person" })
+  const before = now ?? NO_ANSWER
+  // The form was filled with the masked number.
+  const phone =
+    ask.substitutePhone === maskedPhone(before.substitutePhone) ? before.substitutePhone : ask.substitutePhone
+  const attends = ask.answer === "ATTEND"
+  const stands = ask.answer === "SUBSTITUTE"
+  const receipt: GivenReceipt = {
+    answer: ask.answer,
+    reason: attends ? "" : ask.reason,
+    substituteName: stands ? ask.substituteName : "",
+    substitutePost: stands ? ask.substitutePost : "",
+    substitutePhone: stands ? phone : "",
+    decision: attends ? null : "PENDING",
+  }
+  const compared = ["answer", "reason", "substituteName", "substitutePost", "substitutePhone"] as const
+  const same = before.decision !== "REFUSED" && compared.every((field) => before[field] === receipt[field])
+  return accept(
+    same ? { receipt: { ...receipt, decision: before.decision }, changed: false } : { receipt, changed: true },
+  )
+}
+
+/** The state of a receipt for counting. A refused request counts as unanswered. */
+export type Standing = "unanswered" | "attends" | "asksLeave" | "onLeave" | "asksSubstitute" | "substituted" | "refused"
+
+export function standingOf(receipt: Pick<Receipt, "answer" | "decision">): Standing {
+  if (receipt.answer === "NONE") return "unanswered"
+  if (receipt.answer === "ATTEND") return "attends"
+  if (receipt.decision === "REFUSED") return "refused"
+  const leave = receipt.answer === "LEAVE"
+  if (receipt.decision === "APPROVED") return leave ? "onLeave" : "substituted"
+  return leave ? "asksLeave" : "asksSubstitute"
+}
+
+/** True when an answer is missing, or a request was refused and not answered again. */
+export const isOpen = (standing: Standing): boolean => standing === "unanswered" || standing === "refused"
+
+/** Whether the absence is approved: the person has no seat and is not counted. Until then they are expected. */
+export const isAway = (standing: Standing): standing is "onLeave" | "substituted" =>
+  standing === "onLeave" || standing === "substituted"

@@ -1,0 +1,50 @@
+import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
+
+export const ANSWERS = ["ATTEND", "LEAVE", "SUBSTITUTE"] as const
+export type GivenAnswer = (typeof ANSWERS)[number]
+export type AnswerState = "NONE" | GivenAnswer
+export type DecisionState = "PENDING" | "APPROVED" | "REFUSED" | null
+
+/** 回执. Leave needs a reason, a substitute a name and a post. */
+export const answerFields = z.object({
+  answer: z.enum(ANSWERS),
+  reason: z.string().trim().max(500).default(""),
+  substituteName: z.string().trim().max(50).default(""),
+  substitutePost: z.string().trim().max(100).default(""),
+  substitutePhone: z.string().trim().max(40).default(""),
+})
+export type AnswerFields = z.output<typeof answerFields>
+
+/** What a person asks leave for: "event", "meeting:<id>", "day:2027-01-12", "morning:2027-01-12", "afternoon:2027-01-12". */
+export type LeavePart =
+  | { readonly part: "event" }
+  | { readonly part: "meeting"; readonly meetingId: string }
+  | { readonly part: "day" | "morning" | "afternoon"; readonly day: string }
+
+export const leavePart = z
+  .string()
+  .max(100)
+  .transform((text, context): LeavePart => {
+    const [part = "", rest = ""] = text.split(/:(.*)/s)
+    if (part === "event" && rest === "") return { part }
+    if (part === "meeting" && idInput.safeParse(rest).success) return { part, meetingId: rest }
+    if ((part === "day" || part === "morning" || part === "afternoon") && z.iso.date().safeParse(rest).success)
+      return { part, day: rest }
+    context.addIssue({ code: "custom", message: "not a part of an event" })
+    return z.NEVER
+  })
+
+/** Asking for leave. */
+export const leaveFields = z.object({ scope: leavePart, reason: z.string().trim().max(500).default("") })
+export type LeaveFields = z.output<typeof leaveFields>
+
+const decisionFields = z.object({
+  decision: z.enum(["APPROVED", "REFUSED"]),
+  note: z.string().trim().max(500).default(""),
+})
+export type DecisionFields = z.output<typeof decisionFields>
+export const decideAsk = decisionFields.extend({ presenceId: idInput })
+
+/** Marks the line that confirms an absence to its person. Their page drops it once they are no longer away. */
+export const ABOUT_ABSENCE = "absence"

@@ -1,0 +1,34 @@
+import { accept } from "@/lib/kernel/outcome"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import type { OnChange, Responder } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { ABOUT_ABSENCE } from "../schema"
+
+const say = wordsOf("presence")
+
+/** The absent person is told that the office has entered their absence, and that it has taken it back. */
+const confirmation: Responder = {
+  title: () => say((t) => t("onChange.title")),
+  async answer({ absence, before, event: { zone } }) {
+    if (!absence) return { lines: [] }
+    const { person, substitute, scope } = absence
+    const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title
+    const words = (key: "line" | "told") =>
+      say((t, locale) => {
+        const span = scope.from && `${dayAndTime(scope.from, zone, locale)}–${dayAndTime(scope.to, zone, locale)}`
+        const values = { name: person.name, part: title ?? span ?? t("onChange.whole"), by: substitute?.name ?? "" }
+        return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
+      })
+    return {
+      lines: [{ key: "away", words: words("line") }],
+      told: [{ id: person.id, words: words("told"), about: ABOUT_ABSENCE }],
+    }
+  },
+  undo: async ({ subject: { id, name } }) =>
+    accept({
+      lines: [{ key: "away", words: say((t) => t("onChange.back.line", { name })) }],
+      told: [{ id, words: say((t) => t("onChange.back.told")) }],
+    }),
+}
+
+export const onChange = { confirmation } satisfies OnChange

@@ -1,0 +1,60 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { recordWebhooks } from "@/lib/core/webhooks/store/record"
+import type { AnswerRefusal } from "../rules/answer"
+import type { PresenceScope } from "../rules/scope"
+import type { AnswerFields } from "../schema"
+import { lockPresence, sayPresence } from "./say"
+
+export type RecordRefusal =
+  | AnswerRefusal
+  | { readonly code: "no_such_person" }
+  | { readonly code: "needs_approver"; readonly input: "approvedBy" }
+
+type Ask = {
+  eventId: string
+  participationId: string
+  scope: PresenceScope
+  fields: AnswerFields
+  /** Who approved it: the leader's name. "" = the actor. */
+  approvedBy: string
+  /** Whether it must be somebody else than the actor. */
+  needsApprover: boolean
+}
+
+/**
+ * Enters leave or a substitute that has been approved already, for the caller's transaction. The substitute is put on the
+ * list by the caller. Returns the id of the answer.
+ */
+export async function recordAbsence(
+  tx: Tx,
+  actor: Actor,
+  { eventId, participationId, scope, fields, approvedBy, needsApprover }: Ask,
+  now: Date,
+): Promise<Outcome<{ presenceId: string }, RecordRefusal>> {
+  if (needsApprover && approvedBy === "") return refuse({ code: "needs_approver", input: "approvedBy" })
+  const person = await lockPresence(tx, eventId, participationId)
+  if (!person) return refuse({ code: "no_such_person" })
+  const about = { ...scope, noticeId: null }
+  const receipt = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
+  if (!receipt.ok) return receipt
+  const { presenceId } = receipt.value
+  const decidedByName = approvedBy || actor.name
+  await tx.presence.update({
+    where: { id: presenceId },
+    data: { decision: "APPROVED", decidedById: actorId(actor), decidedByName, decidedAt: now },
+  })
+  await raiseDraft(tx, eventId)
+  const data = { eventId, personId: person.personId, receiptId: presenceId }
+  await recordWebhooks(tx, [{ kind: "leave.decided", data }], now)
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "presence.decide",
+    subject: { kind: "participation", id: participationId, title: person.person.name },
+    after: { answer: fields.answer, decision: "APPROVED", approvedBy: decidedByName },
+  })
+  return accept({ presenceId })
+}

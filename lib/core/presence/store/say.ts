@@ -1,0 +1,108 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import type { Presence } from "@/lib/generated/prisma/client"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { removeSubstitute } from "@/lib/core/people/store/substitute"
+import type { Tx } from "@/lib/platform/db"
+import { type AnswerRefusal, decideAnswer, isAway, standingOf } from "../rules/answer"
+import type { PresenceScope } from "../rules/scope"
+import type { AnswerFields } from "../schema"
+
+/** What an answer is about: the event or a part of it, or what a notice asks. */
+export type About = (PresenceScope & { readonly noticeId: null }) | { readonly noticeId: string }
+const columnsOf = (about: About) =>
+  about.noticeId === null ? about : { ...about, meetingId: null, from: null, to: null }
+
+/** Locks the person's answers until the transaction ends, and the event first, because an answer may change the plan. */
+export async function lockPresence(tx: Tx, eventId: string, participationId: string) {
+  await tx.$queryRaw`SELECT 1 FROM "Event" WHERE id = ${eventId} FOR NO KEY UPDATE`
+  await tx.$queryRaw`SELECT 1 FROM "Participation" WHERE id = ${participationId} FOR NO KEY UPDATE`
+  return tx.participation.findFirst({
+    where: { id: participationId, eventId },
+    select: {
+      id: true,
+      eventId: true,
+      personId: true,
+      category: true,
+      person: { select: { name: true } },
+      event: { select: { kind: true, bodyId: true } },
+    },
+  })
+}
+export type LockedPerson = NonNullable<Awaited<ReturnType<typeof lockPresence>>>
+
+type Row = Pick<Presence, "id" | "answer" | "decision" | "substituteId">
+
+export type Answered = { eventId: string; presenceId: string; changed: boolean }
+
+/**
+ * Writes what somebody says about coming. It replaces what they said about the same before; asking for leave or a
+ * substitute waits for a decision. Callers have locked the person and asked whether the actor may answer for them.
+ */
+export async function sayPresence(
+  tx: Tx,
+  actor: Actor,
+  person: LockedPerson,
+  ask: { about: About; fields: AnswerFields; seenVersion: number | null },
+  now: Date,
+): Promise<Outcome<Answered, AnswerRefusal>> {
+  const { id: participationId, eventId } = person
+  const about = columnsOf(ask.about)
+  const before = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
+  const decided = decideAnswer(before, ask.fields, person.category, person.event)
+  if (!decided.ok) return decided
+  const { receipt, changed } = decided.value
+  if (before && !changed) {
+    await tx.presence.update({ where: { id: before.id }, data: { seenVersion: ask.seenVersion } })
+    // Said again, it is no longer only their unit's word, which the unit could change.
+    await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
+    return accept({ eventId, presenceId: before.id, changed })
+  }
+  if (before) await end(tx, eventId, before, now)
+  const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
+  const { id: presenceId } = await tx.presence.create({
+    data: { participationId, ...about, ...receipt, ...by, seenVersion: ask.seenVersion },
+    select: { id: true },
+  })
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "presence.answer",
+    subject: { kind: "participation", id: participationId, title: person.person.name },
+    before: { answer: before?.answer ?? "NONE" },
+    after: {
+      answer: receipt.answer,
+      meetingId: about.meetingId,
+      from: about.from?.toISOString() ?? null,
+      to: about.to?.toISOString() ?? null,
+    },
+  })
+  return accept({ eventId, presenceId, changed })
+}
+
+/** Ends an answer that is taken back, with its audit row: the person comes. */
+export async function endPresence(
+  tx: Tx,
+  actor: Actor,
+  { id, eventId, person }: LockedPerson,
+  row: Row,
+  now: Date,
+): Promise<void> {
+  await end(tx, eventId, row, now)
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "presence.withdraw",
+    subject: { kind: "participation", id, title: person.name },
+    before: { answer: row.answer },
+  })
+}
+
+/**
+ * The row is kept as history. After an approved absence the person has to be planned for again, so the draft gets a new
+ * revision, and the substitute leaves the list.
+ */
+async function end(tx: Tx, eventId: string, row: Row, now: Date): Promise<void> {
+  await tx.presence.update({ where: { id: row.id }, data: { endedAt: now } })
+  if (isAway(standingOf(row))) await raiseDraft(tx, eventId)
+  if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
+}

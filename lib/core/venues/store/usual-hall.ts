@@ -1,0 +1,22 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { seatTotal } from "../rules/hall-check"
+import { usualHall } from "../rules/usual-hall"
+import type { RoomDto } from "../schema"
+
+/** Gives a room without a hall the seats of its usual layout. It only spells out what the room says, so whoever uses the room may. */
+export async function drawUsualHall(tx: Tx, actor: Actor, room: RoomDto): Promise<void> {
+  const [usual] = room.layouts
+  if (room.hallId !== null || !usual) return
+  const description = usualHall(room.name, wordsFor(DEFAULT_LOCALE, "venues")("hall.firstFloor"), usual)
+  const data = { roomId: room.id, name: room.name, description }
+  if ((await tx.hall.createMany({ data, skipDuplicates: true })).count === 0) return
+  await writeAudit(tx, actor, {
+    action: "hall.create",
+    subject: { kind: "hall", id: room.id, title: `${room.venueName} ${room.name}` },
+    after: { seats: seatTotal(description), description },
+  })
+}

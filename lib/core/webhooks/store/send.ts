@@ -1,0 +1,91 @@
+import { addMinutes, subDays } from "date-fns"
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Webhook, WebhookDelivery } from "@/lib/generated/prisma/client"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { nextTry } from "@/lib/kernel/retry"
+import { type CallAnswer, callOut } from "@/lib/platform/call-out"
+import { db, transaction } from "@/lib/platform/db"
+import { secretOf } from "../queries"
+import { signedHeaders } from "../rules/signature"
+import { ANSWER_SECONDS, KEPT_DAYS } from "../schema/asks"
+
+/** After this time a message that a dead process was sending is sent by another one. */
+const LOCK_MINUTES = 2
+/** A round takes no further message after this time, so that a slow address holds up no other for long (milliseconds). */
+const ROUND = 5000
+const GONE = 410
+
+type Taken = Pick<WebhookDelivery, "id" | "kind" | "data" | "createdAt" | "attempts">
+
+/** The oldest message that is due. Two processes never take the same. */
+async function takeNext(webhookId: string, now: Date): Promise<Taken | undefined> {
+  const [row] = await db().$queryRaw<Taken[]>`
+    UPDATE "WebhookDelivery" SET "lockedUntil" = ${addMinutes(now, LOCK_MINUTES)} WHERE id = (
+      SELECT id FROM "WebhookDelivery"
+      WHERE "webhookId" = ${webhookId} AND "sentAt" IS NULL AND "failedAt" IS NULL AND "nextTryAt" <= ${now}
+        AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now})
+      ORDER BY "createdAt", id LIMIT 1 FOR UPDATE SKIP LOCKED)
+    RETURNING id, kind, data, "createdAt", attempts`
+  return row
+}
+
+function post(url: string, secret: string, { id, kind, data, createdAt }: Taken): Promise<CallAnswer> {
+  const body = JSON.stringify({ type: kind, timestamp: createdAt.toISOString(), data })
+  // The receiver compares this with its own clock, so it is the real time also during a rehearsal.
+  const headers = signedHeaders(secret, id, Math.floor(Date.now() / 1000), body)
+  return callOut(url, { headers, body, seconds: ANSWER_SECONDS })
+}
+
+/** Writes down an attempt. An answer of 410 switches the address off. */
+const settle = (hook: Webhook, row: Taken, answer: CallAnswer, now: Date): Promise<void> =>
+  transaction(async (tx) => {
+    const status = "status" in answer ? answer.status : null
+    if (status === GONE) {
+      await tx.webhook.updateMany({ where: { id: hook.id }, data: { disabledAt: now, gone: true } })
+      const subject = { kind: "webhook", id: hook.id, title: hook.name || new URL(hook.url).host }
+      await writeAudit(tx, THE_PROGRAM, { action: "webhook.update", subject, after: { disabled: true } })
+    }
+    const attempts = row.attempts + 1
+    const next = status === GONE ? null : nextTry(attempts, now)
+    const arrived = status !== null && status >= 200 && status < 300
+    const fate = arrived ? { sentAt: now } : next ? { nextTryAt: next } : { failedAt: now }
+    await tx.webhookDelivery.updateMany({
+      where: { id: row.id },
+      data: {
+        ...fate,
+        attempts,
+        status,
+        fault: "fault" in answer ? answer.fault : "",
+        triedAt: now,
+        lockedUntil: null,
+      },
+    })
+  })
+
+async function sendTo(hook: Webhook, clock: () => Date): Promise<void> {
+  // Without its secret the messages wait, and the page says so.
+  const secret = secretOf(hook)
+  if (!secret) return
+  const end = clock().getTime() + ROUND
+  while (clock().getTime() < end) {
+    const row = await takeNext(hook.id, clock())
+    if (!row) return
+    const answer = await post(hook.url, secret, row)
+    await settle(hook, row, answer, clock())
+    if ("status" in answer && answer.status === GONE) return
+  }
+}
+
+/** Sends what is due: to all addresses at once, and to each in the order of writing. Every attempt is signed anew. */
+export async function sendWebhooks(clock: () => Date): Promise<void> {
+  const due = { sentAt: null, failedAt: null, nextTryAt: { lte: clock() } }
+  const hooks = await db().webhook.findMany({ where: { disabledAt: null, deliveries: { some: due } } })
+  await Promise.all(hooks.map((hook) => sendTo(hook, clock)))
+}
+
+export const purgeWebhooks = (now: Date): Promise<unknown> =>
+  db().webhookDelivery.deleteMany({
+    where: {
+      OR: [{ sentAt: { lt: subDays(now, KEPT_DAYS.sent) } }, { createdAt: { lt: subDays(now, KEPT_DAYS.other) } }],
+    },
+  })

@@ -1,0 +1,7 @@
+import type { Noun } from "@/lib/core/contracts/noun"
+import { absenceRuleTables } from "./tables"
+
+export const absenceRules = {
+  name: "absence-rules",
+  tables: absenceRuleTables,
+} satisfies Noun

@@ -1,0 +1,107 @@
+import { bodyFor } from "@/lib/core/directory/queries/bodies"
+import { personFor } from "@/lib/core/directory/queries/person"
+import { mayCreateEvent } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Actor } from "@/lib/kernel/actor"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { db } from "@/lib/platform/db"
+import type { AttendanceRecord } from "../schema/record"
+import { readableRecords } from "./readable"
+import { attendanceOf } from "./records"
+
+/** The records of one year that the actor may read. */
+async function recordsOfYear(
+  actor: Actor,
+  personIds: readonly string[],
+  year: string,
+  now: Date,
+  bodyId?: string,
+): Promise<AttendanceRecord[]> {
+  const reader = { eventId: "", mayRead: await readableRecords(actor, personIds), bodyId, until: `${year}-12-31` }
+  return (await attendanceOf(personIds, `${year}-01-01`, now, reader)).filter(({ summary }) => !summary)
+}
+
+/** A person's attendance in one year, in the events that the actor runs. Null for those who run none, or do not see the person. */
+export async function personAttendance(
+  actor: Actor,
+  personId: string,
+  year: string,
+  now: Date,
+): Promise<AttendanceRecord[] | null> {
+  if (!mayCreateEvent(actor) || !(await personFor(actor, personId))) return null
+  return recordsOfYear(actor, [personId], year, now)
+}
+
+/** Leave that was asked for from a body's meetings that have not ended, and was not refused. */
+async function comingLeave(actor: Actor, bodyId: string, today: string) {
+  const event = { bodyId, endsOn: { gte: today }, archivedAt: null, ...visibleEvents(actor) }
+  const rows = await db().presence.findMany({
+    where: {
+      participation: { event },
+      answer: { not: "ATTEND" },
+      endedAt: null,
+      decision: { in: ["PENDING", "APPROVED"] },
+    },
+    select: {
+      id: true,
+      reason: true,
+      decision: true,
+      meeting: { select: { title: true } },
+      participation: {
+        select: { person: { select: { name: true } }, event: { select: { title: true, startsOn: true } } },
+      },
+    },
+    orderBy: [{ participation: { event: { startsOn: "asc" } } }, { id: "asc" }],
+  })
+  return rows.map(({ id, reason, decision, meeting, participation: { person, event: own } }) => {
+    return {
+      id,
+      name: person.name,
+      date: own.startsOn,
+      meeting: meeting?.title ?? own.title,
+      reason,
+      approved: decision === "APPROVED",
+    }
+  })
+}
+
+/**
+ * Attendance and leave across a body's meetings of one year, as far as the actor runs them. `withheld`: the number of its meetings
+ * of that year that the actor does not run. Null for those who run no events, or do not keep the body.
+ */
+export async function bodyAttendance(
+  actor: Actor,
+  bodyId: string,
+  { year, today }: { year: string; today: string },
+  now: Date,
+) {
+  const body = mayCreateEvent(actor) ? await bodyFor(actor, bodyId) : null
+  if (!body) return null
+  const ofYear = { bodyId, startsOn: { lte: `${year}-12-31` }, endsOn: { gte: `${year}-01-01` } }
+  const concerned = [{ memberships: { some: { bodyId } } }, { participations: { some: { event: ofYear } } }]
+  const persons = await db().person.findMany({
+    where: { OR: concerned, AND: await joinablePersons(db(), actor) },
+    select: { id: true, name: true, memberships: { where: { bodyId }, orderBy: { fromDay: "desc" }, take: 1 } },
+    orderBy: { name: "asc" },
+  })
+  const people = persons
+    .sort((a, b) => (a.memberships[0]?.rank ?? 10_000) - (b.memberships[0]?.rank ?? 10_000))
+    .map(({ id, name, memberships }) => ({ personId: id, name, groupName: memberships[0]?.delegation ?? "" }))
+  const [records, leave, meetings, all] = await Promise.all([
+    recordsOfYear(
+      actor,
+      people.map(({ personId }) => personId),
+      year,
+      now,
+      bodyId,
+    ),
+    comingLeave(actor, bodyId, today),
+    db().event.findMany({
+      where: { ...ofYear, ...visibleEvents(actor) },
+      select: { id: true, title: true, startsOn: true },
+      orderBy: { startsOn: "desc" },
+    }),
+    db().event.count({ where: ofYear }),
+  ])
+  return { body, people, records, leave, meetings, withheld: all - meetings.length }
+}

@@ -1,0 +1,26 @@
+import type { Locale } from "@/lib/kernel/locale"
+import { messageOfData } from "@/lib/kernel/sentence"
+import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+
+const word = (locale: Locale, key: string): string => messageOfData(wordsFor(locale, "absenceRules"), key)
+
+export const personalCopy: PersonalCopy = {
+  EnteredAttendance: async ({ personId, t, locale, joined }) => {
+    const entered = await db().enteredAttendance.findMany({ where: { personId }, orderBy: { date: "asc" } })
+    return entered.map(({ date, meeting, standing, reason, unused }) => [
+      t("sections.attendance"),
+      date,
+      joined(meeting, word(locale, `standing.${standing}`), reason, ...unused),
+    ])
+  },
+  AbsenceDecision: async ({ personId, t, locale, joined }) => {
+    const decisions = await db().absenceDecision.findMany({ where: { personId }, orderBy: { at: "asc" } })
+    return decisions.map(({ decidedOn, outcome, statement }) => [
+      t("sections.attendance"),
+      decidedOn,
+      joined(word(locale, `outcome.${outcome}`), statement),
+    ])
+  },
+}

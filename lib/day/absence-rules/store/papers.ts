@@ -1,0 +1,90 @@
+import type { Say } from "next-intl"
+import type { z } from "zod"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { wordsFor } from "@/lib/platform/messages"
+import { type AbsenceDesk, absencesFor } from "../queries/desk"
+import { proposalTexts } from "../rules/notes"
+import { chosenSeries, seriesIn, seriesName } from "../rules/series"
+import { attendanceStatistics } from "../rules/statistics"
+import { absenceRuleText, conversionTexts, periodText, recordTable } from "../rules/words"
+import type { absencePaperAsk } from "../schema/asks"
+
+/** 情况说明: for each proposal the rule, every date with its evidence, the person's words and the decision. */
+function statementOfFacts(
+  { people: [person], proposals, withheld }: AbsenceDesk,
+  t: Say<"absenceRules">,
+  locale: Locale,
+): ReportPaper | null {
+  if (!person || proposals.length === 0) return null
+  const blocks = proposals.flatMap((proposal): ReportBlock[] => {
+    const { rule, ruleSet, evidence, decision } = proposal
+    const toCheck = proposalTexts(proposal, t, locale)
+    const facts: [string, string][] = [
+      [t("column.source"), [ruleSet.source, ...conversionTexts(ruleSet, t, locale)].join("\n")],
+      [t("column.action"), t(`outcome.${rule.action}`)],
+    ]
+    if (toCheck.length > 0) facts.push([t("assumptions"), toCheck.join("\n")])
+    return [
+      { kind: "heading", text: absenceRuleText(rule, t, locale) },
+      { kind: "facts", rows: facts },
+      recordTable("", evidence, t),
+      reportTable(
+        "",
+        [
+          [t("decide.statement"), 3],
+          [t("decide.outcome"), 2],
+        ],
+        [
+          decision
+            ? [decision.statement, [t(`outcome.${decision.outcome}`), decision.deciders, decision.decidedOn].join("\n")]
+            : ["\n\n\n", ""],
+        ],
+        { handwritten: true },
+      ),
+    ]
+  })
+  return {
+    title: t("paper.statement", { name: person.name }),
+    subtitle: [person.groupName, person.unit].filter(Boolean).join(" · "),
+    blocks: [
+      { kind: "text", text: t("paper.caveat") },
+      ...(withheld.length > 0 ? [{ kind: "text", text: t("withheldOne") } as const] : []),
+      ...blocks,
+      { kind: "signatures", labels: [t("paper.signPerson"), t("paper.signClerk"), t("decide.deciders")] },
+    ],
+  }
+}
+
+/** A statement of facts, or the statistics of a period. Refusals: no_such_event, nothing_to_print. */
+export async function printAbsences(
+  actor: UserActor,
+  ask: z.output<typeof absencePaperAsk>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const desk = await absencesFor(actor, ask.eventId, when.now, ask.paper === "statement" ? ask.person : undefined)
+  if (!desk) return refuse({ code: "no_such_event" })
+  const t = wordsFor(when.locale, "absenceRules")
+  if (ask.paper === "statement") {
+    const report = statementOfFacts(desk, t, when.locale)
+    return report
+      ? handOutReport(actor, desk.event, { report, people: [ask.person] }, when)
+      : refuse({ code: "nothing_to_print" })
+  }
+  const period = ask.period ?? desk.today.slice(0, 4)
+  const series = chosenSeries(seriesIn(desk.records, period), ask.series, desk)
+  const { people, byGroup, byPerson } = attendanceStatistics(desk.people, series?.records ?? [], period, t)
+  if (!series || people.length === 0) return refuse({ code: "nothing_to_print" })
+  const report = {
+    title: t("paper.statistics", { period: periodText(period, t) }),
+    subtitle: [(await officeSettingsOf()).name, seriesName(series, t)].filter(Boolean).join(" · "),
+    blocks: [byGroup, byPerson],
+  }
+  return handOutReport(actor, desk.event, { report, format: ask.format, people: people.map(({ id }) => id) }, when)
+}

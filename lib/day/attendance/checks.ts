@@ -1,0 +1,77 @@
+import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import type { ListFacts } from "@/lib/core/people/checks"
+import type { Participant } from "@/lib/core/people/schema"
+import type { SaidPart } from "@/lib/core/presence/checks"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
+import { badgeMark } from "./rules/badges"
+import { type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
+import { quorumOf } from "./rules/quorum"
+
+/** `open`: meetings at which people were checked in, and which are not closed. */
+export type DayFacts = { readonly mandates: readonly DatedMandate[]; readonly open: readonly string[] }
+/** Minutes after its planned end by which a meeting should have been closed. */
+const CLOSED_WITHIN = 120
+
+type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly day: DayFacts; readonly list: ListFacts }
+
+/** Nobody, as long as no badges were printed. */
+const withWrongBadge = oncePer((people: readonly Participant[]) =>
+  oncePer(({ badges }: ListFacts) =>
+    Object.keys(badges).length > 0 ? people.filter((person) => badges[person.id] !== badgeMark(person)) : [],
+  ),
+)
+
+export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event", "now", "day", "list"], {
+  badges_outdated: {
+    severity: "warning",
+    area: "checkIn",
+    mendedAt: "badges",
+    find({ plan, list }) {
+      const people = withWrongBadge(plan.participants)(list)
+      return hitForAll(
+        people.map(({ name }) => name),
+        {},
+        people.map(badgeMark),
+      )
+    },
+  },
+  quorum_at_risk: {
+    severity: "blocksGate",
+    source: "《地方组织法》第十四条",
+    area: "checkIn",
+    mendedAt: "notices",
+    find({ plan, event: { settings }, now, day }) {
+      const deputies = plan.participants.flatMap(({ id, category }) => (category === "DEPUTY" ? id : []))
+      const presence = presenceOfPlain(plan.said ?? [])
+      return scheduledOf(plan.meetings)
+        .filter((meeting) => isPlenary(meeting) && meeting.from > now)
+        .flatMap((meeting) => {
+          const out = outOfOffice(day.mandates, fromMinutes(meeting.from))
+          const suspended = suspendedAt(day.mandates, fromMinutes(meeting.from))
+          const members = deputies.filter((id) => !out.has(id) && !suspended.has(id))
+          const count = members.length - absentOf(members, presence, heldOf(meeting)).length
+          const needed = quorumOf(
+            deputiesInOffice(settings.deputiesInOffice, deputies.length, out),
+            settings.attendance,
+          )
+          return count < needed ? { meeting, values: { count, needed } } : []
+        })
+    },
+  },
+  register_left_open: {
+    severity: "warning",
+    area: "checkIn",
+    mendedAt: "attendance",
+    find: ({ plan, now, day }) =>
+      scheduledOf(plan.meetings)
+        .filter(({ id, to }) => day.open.includes(id) && to + CLOSED_WITHIN < now)
+        .map((meeting) => ({ meeting })),
+  },
+})

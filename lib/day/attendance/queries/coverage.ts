@@ -1,0 +1,42 @@
+import { byId } from "@/lib/kernel/tables/rows"
+import type { Cover, CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import { wordsOf } from "@/lib/core/contracts/words"
+import type { ListFacts } from "@/lib/core/people/checks"
+import type { Participant } from "@/lib/core/people/schema"
+import { wordsFor } from "@/lib/platform/messages"
+import { badgeMark } from "../rules/badges"
+
+const say = wordsOf("coverage")
+type Facts = { readonly list: ListFacts; readonly participants: readonly Participant[] }
+
+/** An event of which no badge was printed uses none. */
+function read({ event, locale }: CoverageAsk, { list: { badges }, participants }: Facts): Covered {
+  const people = byId(Object.keys(badges).length > 0 ? participants : [])
+  const coverOf = (id: string): Cover => {
+    const person = people.get(id)
+    return !person ? "none" : badges[id] === badgeMark(person) ? "has" : "hole"
+  }
+  const t = wordsFor(locale, "coverage")
+  return {
+    coverOf,
+    textOf: (id) => t(coverOf(id) === "has" ? "printed" : id in badges ? "outdated" : "unprinted"),
+    fillings: (id) => [
+      {
+        key: "print",
+        words: say((words) => words("badge.print")),
+        paper: `/api/events/${event.id}/documents/attendance?paper=badges&person=${id}`,
+      },
+    ],
+  }
+}
+
+export const coverage: readonly CoverageColumn[] = [
+  {
+    key: "badge",
+    order: 40,
+    area: "checkIn",
+    page: "attendance",
+    label: (locale) => wordsFor(locale, "coverage")("badge.label"),
+    read,
+  },
+]

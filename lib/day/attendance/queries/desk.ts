@@ -1,0 +1,82 @@
+import { mayRunEvent } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { Actor } from "@/lib/kernel/actor"
+import { pick } from "@/lib/kernel/pick"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { groupedPeople } from "@/lib/core/people/queries/participants"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import { db, type Tx } from "@/lib/platform/db"
+import { leaveApprovers } from "@/lib/core/presence/queries/leave-rules"
+import { mayKeepRegister } from "../policy"
+import { deviceExpiry, pairableSince } from "../rules/devices"
+import { heldMeetings } from "../rules/roll"
+import { isSilent } from "./board"
+import { mandatesOf } from "./roll"
+
+/** The published meetings of an event with their states. Null when the actor may not see the event. */
+export async function registersFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  if (!access) return null
+  const [latest, stateOf] = await Promise.all([latestPublished(db(), eventId), meetingStates({ eventId })])
+  const meetings = (latest ? heldMeetings(latest.snapshot) : []).map(
+    ({ id, title, kind, startsAt, endsAt, roomId }) => {
+      const room = latest?.snapshot.rooms.find((candidate) => candidate.id === roomId)?.name ?? ""
+      return { id, title, kind, room, state: stateOf(id), startsAt: new Date(startsAt), endsAt: new Date(endsAt) }
+    },
+  )
+  return { ...access, meetings }
+}
+
+/** The people of an event to choose from, by list number, namesakes told apart. Callers check permissions. */
+export async function namedPeople(eventId: string, tx: Tx = db()) {
+  const people = await groupedPeople(eventId, tx)
+  const names = displayNames(people)
+  return people.map(({ id, personId, name, unit, category, groupName, duty, presidiumDuty }) => {
+    return {
+      id,
+      personId,
+      name: names.get(id) ?? name,
+      plainName: name,
+      unit,
+      category,
+      groupName,
+      duty,
+      presidiumDuty,
+    }
+  })
+}
+export type NamedPerson = Awaited<ReturnType<typeof namedPeople>>[number]
+
+/** The devices of an event, newest first, and who has a card. Null unless the actor keeps the register. */
+export async function devicesFor(actor: Actor, eventId: string, now: Date) {
+  const found = await registersFor(actor, eventId)
+  if (!found || !mayKeepRegister(actor, found.membership)) return null
+  const [rows, people, cards] = await Promise.all([
+    db().doorDevice.findMany({ where: { eventId }, orderBy: { createdAt: "desc" } }),
+    namedPeople(eventId),
+    db().checkInCard.count({ where: { participation: { eventId } } }),
+  ])
+  const stateOf = ({ endedAt, seenAt, createdAt }: (typeof rows)[number]) => {
+    if (endedAt || deviceExpiry(found.event) <= now.getTime()) return "ended" as const
+    if (!seenAt) return createdAt > pairableSince(now) ? ("unpaired" as const) : ("ended" as const)
+    return isSilent(seenAt, now) ? ("offline" as const) : ("online" as const)
+  }
+  const devices = rows.map((row) => ({
+    ...pick(row, ["id", "name", "door", "meetingIds", "seenAt"]),
+    state: stateOf(row),
+  }))
+  return { ...found, devices, people, cards }
+}
+
+/** What the page of rules shows. Null unless the actor runs the event. */
+export async function attendanceRulesFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const [people, mandates, approvers] = await Promise.all([
+    namedPeople(eventId),
+    mandatesOf(eventId),
+    leaveApprovers(eventId),
+  ])
+  return { ...access, deputies: people.filter(({ category }) => category === "DEPUTY"), mandates, approvers }
+}

@@ -1,0 +1,126 @@
+import { createHash } from "node:crypto"
+import { eventSettings } from "@/lib/core/events/schema"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { Recent } from "@/lib/kernel/recent"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import { closedAt } from "@/lib/core/meeting-state/rules"
+import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { checkInCode, codeDigest } from "../rules/codes"
+import { placesInRoll } from "../rules/feed"
+import { buildRoll } from "../rules/roll"
+import type { MeetingInEvent } from "../schema/asks"
+import type { DoorIndex, Roll } from "../schema/register"
+
+/** The dated changes of an event's deputies, oldest first. Callers check permissions. */
+export const mandatesOf = (eventId: string, tx: Tx = db()) =>
+  tx.mandateChange.findMany({ where: { participation: { eventId, category: "DEPUTY" } }, orderBy: { at: "asc" } })
+
+/**
+ * The roll of a meeting from the newest published version, or from the one it was closed with. Null when that does not hold
+ * the meeting. Callers check permissions.
+ */
+export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date, tx: Tx = db()): Promise<Roll | null> {
+  const [event, register, state, latest, presence, mandates, count] = await Promise.all([
+    tx.event.findUnique({ where: { id: eventId }, select: { settings: true } }),
+    tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true } }),
+    stateOfMeeting(meetingId, tx),
+    latestPublished(tx, eventId),
+    presenceOf(eventId, tx),
+    mandatesOf(eventId, tx),
+    tx.headCount.findFirst({ where: { meetingId }, select: { number: true, at: true }, orderBy: { number: "desc" } }),
+  ])
+  if (!event || !latest) return null
+  const version = register?.versionNumber ?? latest.number
+  const plan = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
+  const settings = eventSettings.parse(event.settings)
+  const endedAt = closedAt(state)
+  const counts = count ? { counted: true, lastCount: { ...count, at: count.at.getTime() } } : { counted: false }
+  return plan && buildRoll(meetingId, { plan, version, settings, presence, mandates, now, endedAt, ...counts })
+}
+
+const digests = new Recent<string>(20_000)
+
+async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
+  const rows = await db().$queryRaw<
+    { id: string; tail: string; card: string | null; tokenHash: string | null; revoked: boolean }[]
+  >`
+    SELECT place.id, right(person.phone, 4) AS tail, card.digest AS card, link."tokenHash", link."revokedAt" IS NOT NULL AS revoked
+    FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
+    LEFT JOIN "CheckInCard" card ON card."participationId" = place.id
+    LEFT JOIN "PersonalLink" link ON link."participationId" = place.id
+    WHERE place."eventId" = ${eventId} ORDER BY place.id, link.id`
+  const tails = roll.people.map(() => "")
+  const codes: Record<string, number> = {}
+  const cards: Record<string, number> = {}
+  const revoked: Record<string, number> = {}
+  for (const { id, tail, card, tokenHash, revoked: ended } of rows) {
+    const place = placesInRoll(roll).get(id)
+    if (place === undefined) continue
+    if (roll.people[place]?.expected) tails[place] = tail
+    if (card) cards[card] = place
+    const list = ended ? revoked : codes
+    if (tokenHash) list[digests.get(tokenHash) ?? digests.set(tokenHash, codeDigest(checkInCode(tokenHash)))] = place
+  }
+  return {
+    searchKeys: roll.people.map(({ name }) => knownSearchKey(splitAnnotation(name).name)),
+    tails,
+    codes,
+    cards,
+    revoked,
+  }
+}
+
+/** `stamp` changes only when the contents do, so readers fetch a roll no more often than they must. */
+export type SharedRoll = {
+  readonly roll: Roll
+  readonly index: DoorIndex
+  readonly stamp: string
+  readonly state: MeetingState
+}
+
+async function readShared(ask: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
+  const roll = await readRoll(ask, now)
+  if (!roll) return null
+  const index = await doorIndex(ask.eventId, roll)
+  return {
+    roll,
+    index,
+    state: await stateOfMeeting(ask.meetingId),
+    stamp: createHash("sha1")
+      .update(JSON.stringify([roll, index]))
+      .digest("base64url"),
+  }
+}
+
+/** A column for a query with the event as `e`. It changes with whatever a roll is made of, because all that is audited. */
+export const EVENT_STATE = Prisma.sql`concat(e."draftRevision", ' ',
+  (SELECT id FROM "AuditEntry" WHERE "eventId" = e.id ORDER BY id DESC LIMIT 1))`
+
+/** Milliseconds after which a roll is read again although nothing was written: mandates end by the clock. */
+const FRESH = 60_000
+/** All delegations of a large congress meet at once. */
+const kept = new Recent<{ state: string; at: number; shared: Promise<SharedRoll | null> }>(48)
+
+/** The roll for doors and boards, which ask every second. `state`: see EVENT_STATE. Callers check permissions. */
+export function sharedRoll(ask: MeetingInEvent, state: string, now: Date): Promise<SharedRoll | null> {
+  const key = `${ask.eventId} ${ask.meetingId}`
+  const known = kept.get(key)
+  if (known?.state === state && Math.abs(now.getTime() - known.at) < FRESH) return known.shared
+  const shared = readShared(ask, now)
+  kept.set(key, { state, at: now.getTime(), shared })
+  shared.then((found) => found ?? kept.delete(key)).catch(() => kept.delete(key))
+  return shared
+}
+
+/** The same for callers that have not read the event's state. */
+export async function currentRoll(ask: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
+  const [row] = await db().$queryRaw<
+    { state: string }[]
+  >`${PREPARED} SELECT ${EVENT_STATE} AS state FROM "Event" e WHERE e.id = ${ask.eventId}`
+  return row ? sharedRoll(ask, row.state, now) : null
+}

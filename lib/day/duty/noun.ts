@@ -1,0 +1,13 @@
+import type { Noun } from "@/lib/core/contracts/noun"
+import { dutyChecks } from "./checks"
+import { dutyFacts } from "./facts"
+import { dutyTables } from "./tables"
+
+export const duty = {
+  name: "duty",
+  tables: dutyTables,
+  checks: [dutyChecks],
+  facts: dutyFacts,
+  checkOrder: 120,
+  mendPages: { duty: { area: "security" } },
+} satisfies Noun

@@ -1,0 +1,66 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { mayCreateEvent } from "@/lib/core/events/policy"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { openOffice } from "@/lib/core/events/store/office"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { dutyFor, rosterProposal } from "../queries"
+import { MOST_MEMBERS, type officePeopleAsk, type RosterWish } from "../schema"
+import { adoptRoster } from "./plan"
+import { dutyRecord, inRoster } from "./write"
+
+/**
+ * Takes people of the directory into the office's duty. Those who are picked move to `role`; a body's members who have a role keep
+ * it. Returns each one's participation id by person id. Refusals: not_allowed, no_such_body, no_such_person, no_person_picked, too_many_records.
+ */
+export async function addOfficePeople(
+  actor: Actor,
+  { personIds, bodyId, role }: z.output<typeof officePeopleAsk>,
+  now: Date,
+): Promise<Outcome<{ ids: Record<string, string> }>> {
+  if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
+  return inRoster("planners", actor, await openOffice(), now, async (open) => {
+    const { tx, event } = open
+    if (bodyId && !(await bodyFor(actor, bodyId, tx))) return refuse({ code: "no_such_body" })
+    const members = bodyId ? await membersOn(actor, bodyId, dayOf(now, event.zone), tx) : []
+    const wanted = [...new Set([...personIds, ...members.map(({ personId }) => personId)])]
+    if (wanted.length === 0) return refuse({ code: "no_person_picked" })
+    if (wanted.length > MOST_MEMBERS) return refuse({ code: "too_many_records", most: MOST_MEMBERS })
+    const seen = await tx.person.count({ where: { id: { in: wanted }, AND: await joinablePersons(tx, actor) } })
+    if (seen < wanted.length) return refuse({ code: "no_such_person" })
+    // The container's list is open to no organiser, so the program writes it.
+    const people = wanted.map((personId) => ({ personId, category: "STAFF" as const }))
+    const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
+    if (!enlisted.ok) return enlisted
+    const { ids } = enlisted.value
+    await tx.participation.updateMany({ where: { id: { in: [...ids.values()] } }, data: { category: "STAFF" } })
+    const inOffice = { participation: { eventId: OFFICE_ID } }
+    if (role) {
+      const picked = personIds.flatMap((personId) => ids.get(personId) ?? [])
+      await tx.dutyMember.deleteMany({ where: { participationId: { in: picked }, role: { not: role } } })
+      const data = [...ids.values()].map((participationId) => ({ participationId, role }))
+      await tx.dutyMember.createMany({ data, skipDuplicates: true })
+      if ((await tx.dutyMember.count({ where: { ...inOffice, role } })) > MOST_MEMBERS)
+        return refuse({ code: "too_many_records", most: MOST_MEMBERS })
+    }
+    await writeAudit(tx, actor, {
+      ...dutyRecord(open, "duty.members"),
+      before: { people: open.facts.members.length },
+      after: { people: await tx.dutyMember.count({ where: inOffice }) },
+    })
+    return accept({ ids: Object.fromEntries(ids) })
+  })
+}
+
+/** Proposes the office's roster for some days and adopts it unseen. Refuses not_allowed, and as `adoptRoster`. */
+export async function makeOfficeRoster(actor: Actor, wish: RosterWish, now: Date) {
+  const desk = await dutyFor(actor, await openOffice(), now)
+  if (!desk?.plans) return refuse({ code: "not_allowed" })
+  const proposal = await rosterProposal(desk.event, wish, now)
+  return proposal.ok ? adoptRoster(actor, { ...wish, eventId: OFFICE_ID, seen: proposal.value.seen }, now) : proposal
+}

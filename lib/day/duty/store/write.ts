@@ -1,0 +1,138 @@
+import type { AuditRecord } from "@/lib/core/audit/store"
+import { writeAudits } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { stampOf } from "@/lib/kernel/zoned"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import type { EventWorker } from "@/lib/session/tasks/store/worker"
+import { workerIn } from "@/lib/session/tasks/store/worker"
+import { dutyFactsOf } from "../queries"
+import { withShifts } from "../rules/fit"
+import type { ShiftChange } from "../rules/propose"
+import { NEW_SHIFT } from "../rules/propose"
+import { shiftTime } from "../rules/slots"
+import type { DutyFacts, Shift } from "../schema"
+export type OpenDuty = EventWorker & {
+  readonly tx: Tx
+  readonly actor: Actor
+  readonly facts: DutyFacts
+  readonly now: Date
+}
+
+/** Runs `work` on the roster in one transaction. `who`: whether it is for planners only. Refuses as `lockForDay`. */
+export const inRoster = <T>(
+  who: "planners" | "holders",
+  actor: Actor,
+  eventId: string,
+  now: Date,
+  work: (open: OpenDuty) => Promise<Outcome<T>>,
+) =>
+  inTransaction<Outcome<T>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    if (!worker.value.plans && (who === "planners" || worker.value.id === "")) return refuse({ code: "not_allowed" })
+    return work({ ...worker.value, tx, actor, now, facts: await dutyFactsOf(worker.value.event, tx) })
+  })
+
+/** The audit record of something that happened to a shift, or to the whole roster. */
+export const dutyRecord = ({ event }: OpenDuty, action: string, shift?: Shift): AuditRecord => ({
+  eventId: event.id,
+  action,
+  subject: {
+    kind: "duty",
+    id: shift?.id ?? event.id,
+    title: shift ? stampOf(fromMinutes(shift.from), event.zone) : event.shortTitle,
+  },
+})
+
+/** "值班员 1月12日 周二 08:00–20:00". */
+export const shiftLine = (shift: Shift, { zone }: EventHead, locale: Locale): string =>
+  `${wordsFor(locale, "duty")(`roles.${shift.role}`)} ${shiftTime(shift, zone, locale)}`
+
+export const MOST_SHIFTS = 6000
+const audited = (shift?: Shift) =>
+  shift && {
+    startsAt: fromMinutes(shift.from).toISOString(),
+    endsAt: fromMinutes(shift.to).toISOString(),
+    ownerId: shift.holderId,
+  }
+
+/**
+ * Every change of who has which shift is written here, audited, and told to those who gain or lose one. A request to swap follows
+ * a shift that is moved, and ends when one of the two changes hands. `tells` is false for a caller that tells them itself. Refuses
+ * too_many_records.
+ */
+export async function writeShifts(
+  open: OpenDuty,
+  action: string,
+  change: ShiftChange,
+  tells = true,
+): Promise<Outcome<{ shifts: number; toCall: string[] }>> {
+  const { tx, event, facts, actor, now } = open
+  const { drop = [] } = change
+  const old = new Map(facts.shifts.map((shift) => [shift.id, shift]))
+  const put = change.put.map((shift) => ({ ...shift, id: shift.id.startsWith(NEW_SHIFT) ? newId() : shift.id }))
+  // The office's roster never ends, so only its shifts to come count.
+  const counted = withShifts(facts, put).shifts.filter(({ to }) => event.kind !== "office" || fromMinutes(to) > now)
+  if (counted.length - drop.length > MOST_SHIFTS) return refuse({ code: "too_many_records", most: MOST_SHIFTS })
+  // Written anew under their ids, so that no two overlap on the way.
+  await tx.dutyShift.deleteMany({ where: { id: { in: [...put, ...drop].map(({ id }) => id) } } })
+  await tx.dutyShift.createMany({
+    data: put.map((shift) => ({
+      ...pick(shift, ["id", "role", "holderId", "plannedAs", "swapped", "note"]),
+      eventId: event.id,
+      startsAt: fromMinutes(shift.from),
+      endsAt: fromMinutes(shift.to),
+      takenAt: shift.takenAt === null ? null : fromMinutes(shift.takenAt),
+      incidentIds: [...shift.incidentIds],
+      swapWithId: old.get(shift.id)?.swapWithId,
+      revision: (old.get(shift.id)?.revision ?? -1) + 1,
+    })),
+  })
+  const changes = [
+    ...put.map((is) => ({ was: old.get(is.id), is })),
+    ...drop.map((was) => ({ was, is: undefined })),
+  ].filter(({ was, is }) => !isSame(audited(was), audited(is)))
+  const passed = changes.flatMap(({ was, is }) => (was && was.holderId !== is?.holderId ? was.id : []))
+  await tx.dutyShift.updateMany({
+    where: { eventId: event.id, OR: [{ id: { in: passed } }, { swapWithId: { in: passed } }] },
+    data: { swapWithId: null },
+  })
+  await writeAudits(
+    tx,
+    actor,
+    changes.map(({ was, is }) => ({
+      ...dutyRecord(open, action, is ?? was),
+      before: audited(was),
+      after: audited(is),
+    })),
+  )
+  if (!tells) return accept({ shifts: changes.length, toCall: [] })
+  const words = (locale: Locale, id: string) => {
+    const t = wordsFor(locale, "duty")
+    const line = (key: "lost" | "gained", shift?: Shift) =>
+      shift?.holderId === id ? [t(`mail.${key}`, { shift: shiftLine(shift, event, locale) })] : []
+    return {
+      title: t("changed"),
+      body: "",
+      lines: changes.flatMap(({ was, is }) => [...line("lost", was), ...line("gained", is)]),
+    }
+  }
+  const { toCall } = await tellPeople(
+    tx,
+    event,
+    { key: `duty:${newId()}`, to: changes.flatMap(({ was, is }) => [was?.holderId, is?.holderId]), words },
+    now,
+  )
+  return accept({ shifts: changes.length, toCall })
+}

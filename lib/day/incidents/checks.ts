@@ -1,0 +1,77 @@
+import type { DetailHit, EventPart, NowPart } from "@/lib/core/findings/rules/details"
+import { detailChecks, hitForAll } from "@/lib/core/findings/rules/details"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { beginningWithin } from "@/lib/core/meetings/rules/upcoming"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { incidentCourse, isDrillOverdue } from "./rules"
+import type { Contingency, TroubleFacts } from "./schema"
+
+type Part = PlanPart & EventPart & NowPart & { readonly trouble: TroubleFacts }
+
+const place = { mendedAt: "incidents" } as const
+const plansWhere = (wrong: (plan: Contingency, part: Part) => boolean) => (part: Part) =>
+  hitForAll(part.trouble.plans.filter((plan) => wrong(plan, part)).map(({ title }) => title))
+
+export const incidentChecks = detailChecks<Part>("incidents", ["plan", "event", "now", "trouble"], {
+  contingency_missing: {
+    ...place,
+    severity: "warning",
+    find: ({ trouble, plan, now, event }) =>
+      trouble.plans.length === 0 &&
+      !trouble.officePlans &&
+      beginningWithin(3, plan.meetings, now, event.zone).some(isPlenary)
+        ? [{}]
+        : [],
+  },
+  contingency_without_owner: {
+    ...place,
+    severity: "blocksGate",
+    find: plansWhere(({ ownerId, phone }) => !ownerId || phone === ""),
+  },
+  contingency_without_backup: {
+    ...place,
+    severity: "blocksGate",
+    find: plansWhere(({ ownerId, backupId }) => !backupId || backupId === ownerId),
+  },
+  drill_overdue: {
+    ...place,
+    severity: "warning",
+    find: plansWhere((plan, { now, event }) =>
+      isDrillOverdue(plan, dayOf(fromMinutes(now), event.zone), event.settings.limits.drillDays),
+    ),
+  },
+  incident_reported_late: {
+    ...place,
+    severity: "blocksGate",
+    find: ({ trouble, now }) =>
+      trouble.incidents.flatMap((incident): DetailHit[] => {
+        const { late, reported, reportBy } = incidentCourse(incident, now)
+        return late
+          ? [
+              {
+                also: incident.id,
+                severity: reported && "warning",
+                values: {
+                  title: incident.title,
+                  due: { dayAndTime: reportBy },
+                  minutes: reported ? reported.at - reportBy : 0,
+                },
+              },
+            ]
+          : []
+      }),
+  },
+  incident_without_lesson: {
+    ...place,
+    severity: "warning",
+    find: ({ trouble, now }) =>
+      hitForAll(
+        trouble.incidents.flatMap((incident) => {
+          const { ended, lesson } = incidentCourse(incident, now)
+          return ended && !lesson ? incident.title : []
+        }),
+      ),
+  },
+})

@@ -1,0 +1,79 @@
+import type { z } from "zod"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import { handOutReport } from "@/lib/session/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { refuse } from "@/lib/kernel/outcome"
+import { stampOf } from "@/lib/kernel/zoned"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { wordsFor } from "@/lib/platform/messages"
+import { troubleFor } from "../queries"
+import { contingencyRows, courseRows, lineLabel } from "../rules"
+import type { IncidentRecord, troublePaperAsk } from "../schema"
+
+/** Participation ids of those whose name stands in the record, namesakes too. */
+async function namedIn(eventId: string, { title, place, entries }: IncidentRecord): Promise<string[]> {
+  const record = [title, place, ...entries.flatMap(({ who, text, authorName }) => [who, text, authorName])].join("\n")
+  return (await participantsOf(eventId)).flatMap(({ id, name }) => (record.includes(name) ? id : []))
+}
+
+/** The plans, which are needed most when the screens are dark, or the record of one incident. Refusals: no_such_event, nothing_to_print. */
+export async function printTrouble(
+  actor: UserActor,
+  ask: z.output<typeof troublePaperAsk>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const desk = await troubleFor(actor, ask.eventId, when.now)
+  if (!desk) return refuse({ code: "no_such_event" })
+  const { event, nameOf } = desk
+  const plans = [...desk.plans, ...desk.officePlans]
+  const incident = desk.incidents.find(({ id }) => id === ask.incident && desk.handled.has(id))
+  if (ask.incident ? !incident : plans.length === 0) return refuse({ code: "nothing_to_print" })
+  const t = wordsFor(when.locale, "incidents")
+  const blocks: ReportBlock[] = incident
+    ? [
+        { kind: "heading", text: `${incident.title} · ${incident.place}` },
+        {
+          kind: "facts",
+          rows: [
+            ...courseRows(incident, desk.now, event.zone, t),
+            [t("limit"), t("minutes", { count: incident.reportMinutes })],
+          ],
+        },
+        reportTable(
+          t("log"),
+          [
+            [t("at"), 11],
+            [t("kind"), 6],
+            [t("who"), 6],
+            [t("text"), 22],
+            [t("author"), 6],
+          ],
+          incident.entries.map((line) => [
+            stampOf(fromMinutes(line.at), event.zone),
+            lineLabel(line, incident.entries, t),
+            line.who,
+            line.text,
+            line.authorName,
+          ]),
+        ),
+        { kind: "signatures", labels: [t("firsts.handled"), t("owner")] },
+      ]
+    : plans.flatMap((plan): ReportBlock[] => [
+        { kind: "heading", text: `${plan.title} · ${t("version", { number: plan.version })}` },
+        { kind: "facts", rows: contingencyRows(plan, nameOf, t), whole: true },
+      ])
+  const people = incident
+    ? await namedIn(event.id, incident)
+    : [...new Set(desk.plans.flatMap(({ ownerId, backupId }) => [ownerId ?? [], backupId ?? []].flat()))]
+  return handOutReport(
+    actor,
+    event,
+    { report: { title: t(incident ? "record" : "plans"), subtitle: event.title, blocks }, people },
+    when,
+  )
+}

@@ -1,0 +1,25 @@
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { labelOf, materialPath } from "../rules/words"
+
+export const order = 45
+
+/** The papers of the event that is open, by title. */
+export async function search({ actor, event, locale, best }: SearchQuestion): Promise<SearchHit[]> {
+  if (!event || !mayTakeFiles(actor)) return []
+  const t = wordsFor(locale, "materials")
+  const papers = await db().material.findMany({
+    where: { eventId: event.id },
+    select: { id: true, eventId: true, number: true, title: true },
+    orderBy: { number: "asc" },
+  })
+  return best(papers, (paper) => labelOf(paper)).map((paper) => ({
+    kind: "material",
+    key: paper.id,
+    text: labelOf(paper),
+    aside: t("numberOf", { number: paper.number }),
+    href: materialPath(paper),
+  }))
+}

@@ -1,0 +1,27 @@
+import type { Translator } from "next-intl"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
+import { timeOf } from "@/lib/kernel/zoned"
+import type { Material } from "../schema"
+import type { Whereabouts } from "../schema/desk"
+
+export type MaterialWords = Translator<"materials">
+
+/** A secret paper has no title. Its neutral label is written on its envelopes, so it is the same in every language. */
+export const labelOf = ({ title, number }: Pick<Material, "title" | "number">): string => title || `密件 ${number}`
+
+export const materialPath = ({ eventId, id }: Pick<Material, "eventId" | "id">): string =>
+  `/events/${eventId}/materials/${id}`
+
+export type PlaceWords = { readonly t: MaterialWords; readonly changes: Translator<"changes">; readonly zone: string }
+
+/** "东山镇 · 5排12座 · 近东门 · 仍在场内" */
+export function whereaboutsText({ group, seat, door, seen }: Whereabouts, { t, changes, zone }: PlaceWords): string {
+  const register =
+    seen &&
+    (seen.leftAt === null
+      ? t("place.inside")
+      : t(seen.door ? "place.leftBy" : "place.left", { time: timeOf(new Date(seen.leftAt), zone), door: seen.door }))
+  return [group, seat && seatWords(seat, changes), door && !seen?.leftAt && t("place.near", { door }), register]
+    .filter(Boolean)
+    .join(" · ")
+}

@@ -1,0 +1,66 @@
+import QRCode from "qrcode"
+import type { z } from "zod"
+import { recordHandOut } from "@/lib/core/audit/store"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
+import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayTakeOriginal } from "../policy"
+import { type MaterialDesk, materialDeskFor } from "../queries/materials"
+import { placedPeople } from "../queries/places"
+import { meetingOf } from "../rules/audience"
+import { SHEETS } from "../rules/sheets"
+import type { materialPaperAsk } from "../schema/asks"
+
+type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
+
+async function original(actor: UserActor, { event, membership }: MaterialDesk, id: string): Printed {
+  if (!mayTakeOriginal(actor, membership)) return refuse({ code: "not_allowed" })
+  const where = { id, version: { material: { eventId: event.id } } }
+  const file = await db().materialFile.findFirst({ where, select: { name: true, bytes: true } })
+  if (!file) return refuse({ code: "nothing_to_print" })
+  const subject = { kind: "document", id: event.id, title: file.name }
+  await recordHandOut(actor, { eventId: event.id, action: "document.print", subject, people: [], version: null })
+  return accept({ bytes: Buffer.from(file.bytes), fileName: file.name, contentType: CONTENT_TYPES.pdf })
+}
+
+async function withCodes(block: ReportBlock): Promise<ReportBlock> {
+  if (block.kind !== "badges") return block
+  const drawn = block.badges.map(async (badge) => ({
+    ...badge,
+    qr: badge.qr && (await QRCode.toString(badge.qr, { type: "svg", margin: 0 })),
+  }))
+  return { ...block, badges: await Promise.all(drawn) }
+}
+
+/** A sheet for one paper, for the papers of one meeting, or the list of all; or an uploaded file. Refusals: no_such_event, nothing_to_print. */
+export async function printMaterials(
+  actor: UserActor,
+  ask: z.output<typeof materialPaperAsk>,
+  when: PrintMoment,
+): Printed {
+  const desk = await materialDeskFor(actor, ask.eventId)
+  if (!desk) return refuse({ code: "no_such_event" })
+  const { kind, format } = ask
+  if (kind === "file") return original(actor, desk, ask.file)
+  const { event } = desk
+  const isAll = kind === "list" && ask.meeting === ""
+  const materials = desk.materials.filter(({ id, meetingId }) =>
+    ask.material ? id === ask.material : isAll || (meetingId ?? "") === ask.meeting,
+  )
+  const [first] = materials
+  if (!first) return refuse({ code: "nothing_to_print" })
+  const { locale } = when
+  const t = wordsFor(locale, "materials")
+  const heading = (!isAll && meetingOf(first, desk)?.title) || event.shortTitle
+  const people = await placedPeople(first, desk.participants)
+  const words = { t, changes: wordsFor(locale, "changes"), zone: event.zone, locale }
+  const sheet = SHEETS[kind]({ ...desk, ...words, heading, materials, people })
+  if (sheet.blocks.length === 0) return refuse({ code: "nothing_to_print" })
+  const blocks = await Promise.all(sheet.blocks.map(withCodes))
+  const report = { title: t(`sheets.${kind}`), subtitle: heading, blocks, landscape: kind === "list" }
+  return handOutReport(actor, event, { report, format, people: [...new Set(sheet.people)] }, when)
+}

@@ -1,0 +1,74 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
+
+// How the chair calls people. A list gives a trade (工人) as readily as an office, and an office often without its unit.
+
+const OFFICE = /(?:长|主任|主席|书记|委员|常委|负责人)$/
+/** An office that says whose it is: 副县长, 县财政局局长, 城关镇党委书记, 人民法院院长. 社区主任 and 镇长 do not. */
+const WITH_ITS_PLACE =
+  /^(?:.*(?:[省市州县旗]|(?<![社片])区)|.+[^副乡][镇乡]|.{2,}街道|人大常委会|人民(?:法院|检察院|政府)|监察?委)./
+
+/** A text without remarks in brackets, which are not read out. */
+const withoutRemarks = (text: string): string => text.replace(/[（(][^（()）]{1,20}[)）]/gu, "").trim()
+
+/** Whether the speaker of an agenda item is written as an office, without a name. */
+export const isOfficeOnly = (speaker: string): boolean => OFFICE.test(speaker)
+
+/** Somebody's office with its unit; "" when they have none, or the list does not say whose it is. */
+function officeOf(person: Participant, eventTitle: string): string {
+  const post = withoutRemarks(person.post)
+  const unit = withoutRemarks(person.unit)
+  if (!OFFICE.test(post)) return ""
+  const isOwnTownship = /[镇乡].{0,8}人民代表大会/.test(eventTitle) && /^(?:副|代)?[镇乡]长$|^人大副?主席$/.test(post)
+  if (WITH_ITS_PLACE.test(post) || isOwnTownship || (unit !== "" && post.includes(unit))) return post
+  return unit === "" ? "" : unit + post
+}
+
+type Occasion = { readonly event: { readonly title: string }; readonly meeting: MeetingPlan }
+
+/**
+ * Somebody as they are called to speak about `subject`. The secretary-general of the session, and in the presidium its standing
+ * chairs, speak in that role, unless they give the work report of their own organ.
+ */
+export function calledAs(person: Participant, { event, meeting }: Occasion, subject = ""): string {
+  const { name, presidiumDuty, category, groupName } = person
+  const office = officeOf(person, event.title)
+  const inPresidium = kindRules(meeting.kind).quorum === "presidium"
+  const role = presidiumDuty === "秘书长" ? "大会秘书长" : presidiumDuty === "常务主席" ? "主席团常务主席" : ""
+  const speaksInRole = (presidiumDuty === "秘书长" || inPresidium) && !subject.includes("工作报告")
+  const title = (speaksInRole && role) || office || role || (isHead(person) && groupName ? `${groupName}团长` : "")
+  return title ? title + name : name + (category === "DEPUTY" ? "代表" : "同志")
+}
+
+/** The chair: a plenary of the congress is led by an executive chair of its presidium (地方组织法 art. 17). */
+export function chairCalledAs(person: Participant, occasion: Occasion): string {
+  const { plenary, order } = kindRules(occasion.meeting.kind)
+  return plenary && order !== "opens" && person.presidiumDuty !== ""
+    ? `大会执行主席${person.name}`
+    : calledAs(person, occasion)
+}
+
+const byOffice = oncePer((people: readonly Participant[]) =>
+  groupedBy(
+    people.flatMap((person) => {
+      const post = withoutRemarks(person.post)
+      const offices = [
+        ...post.split(/[、，,]/),
+        person.unit + post,
+        person.presidiumDuty && `大会${person.presidiumDuty}`,
+      ]
+      return [...new Set(offices)].map((office) => ({ office, person }))
+    }),
+    ({ office }) => office,
+  ),
+)
+
+/** The one person who holds an office. Among several nobody is guessed at. */
+export function onlyHolderOf(people: readonly Participant[], office: string): Participant | undefined {
+  const [only, other] = byOffice(people).get(office) ?? []
+  return other ? undefined : only?.person
+}

@@ -1,0 +1,57 @@
+import type { QuorumBody } from "@/lib/day/attendance/rules/quorum"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { isPlenary, kindRules } from "@/lib/core/meetings/schema/kinds"
+import { BY_HANDS, ITEM_STEPS, SAID_ONCE, SCRIPT_FRAMES } from "../data/customs"
+import { BALLOT_STEPS, oathStep, resultSteps, tellersStep } from "../data/election"
+import { type CustomStep, NEXT_ITEM, say } from "../data/steps"
+import type { ScriptTemplate } from "../schema/choices"
+
+/** The template that a meeting's kind and title suggest. `body`: whose event it is. */
+export function templateForMeeting(meeting: MeetingPlan, body: QuorumBody = "congress"): ScriptTemplate {
+  const { quorum, order } = kindRules(meeting.kind)
+  if (/表彰|颁奖/.test(meeting.title)) return "award"
+  if (!isPlenary(meeting)) return quorum === "presidium" || quorum === "committee" ? quorum : "plain"
+  if (body !== "congress") return body
+  if (order === "opens") return "preparatory"
+  if (meeting.title.includes("开幕")) return "opening"
+  if (meeting.title.includes("闭幕")) return "closing"
+  return meeting.agenda.some(({ title }) => isElectionItem(title)) ? "election" : "plenary"
+}
+
+/** Whether an agenda item is an election by ballot. */
+export const isElectionItem = (title: string): boolean =>
+  /^(?:大会|投票|进行|举行|依法|差额)*(?:选举|补选|预选)(?!办法|结果)|[^结]预选$/.test(title) && !BY_HANDS.test(title)
+
+const isItemFor = (stepTitle: string, item: string): boolean =>
+  Object.hasOwn(SAID_ONCE, stepTitle) && SAID_ONCE[stepTitle]?.test(item) === true
+
+/** Whether a step of `item` ("" for none) is left out, because another item of the agenda stands for it. */
+export const isSaidElsewhere = ({ title }: CustomStep, item: string, agenda: readonly string[]): boolean =>
+  !isItemFor(title, item) && agenda.some((other) => isItemFor(title, other))
+
+/** Tellers are adopted before the first election of a meeting. The oath follows the last that puts anybody in office. */
+function electionSteps(item: string, agenda: readonly string[]): CustomStep[] {
+  const elections = agenda.filter(isElectionItem)
+  const adopts = elections[0] === item && !agenda.some((other) => isItemFor("通过监票人名单", other))
+  const swears = elections.findLast((title) => !/预选|^[^、和]*(?:代表|检察长)$/.test(title)) === item
+  return [
+    adopts ? tellersStep(3, NEXT_ITEM) : say("宣布开始选举", 1, NEXT_ITEM),
+    ...BALLOT_STEPS,
+    ...resultSteps(3),
+    ...(swears ? [oathStep("现在举行宪法宣誓仪式。", 5)] : []),
+  ]
+}
+
+function allStepsOf(item: string, template: ScriptTemplate, agenda: readonly string[]): readonly CustomStep[] {
+  if (isElectionItem(item)) return electionSteps(item, agenda)
+  if (isItemFor("宪法宣誓", item)) return [oathStep(NEXT_ITEM, null)]
+  if (isItemFor("宣布选举结果", item)) return resultSteps(null, NEXT_ITEM)
+  const { audience } = SCRIPT_FRAMES[template]
+  // A presidium only proposes the list of tellers.
+  if (audience !== "presidium" && isItemFor("通过监票人名单", item)) return [tellersStep(null, NEXT_ITEM)]
+  return ITEM_STEPS.find(([pattern, , only]) => pattern.test(item) && (only?.includes(audience) ?? true))?.[1] ?? []
+}
+
+/** The usual steps of one item of an agenda. */
+export const usualSteps = (item: string, template: ScriptTemplate, agenda: readonly string[]): CustomStep[] =>
+  allStepsOf(item, template, agenda).filter((step) => !isSaidElsewhere(step, item, agenda))

@@ -1,0 +1,123 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { SCRIPT_FRAMES } from "../data/customs"
+import type { CustomStep } from "../data/steps"
+import type { AwardLine, RunContent, RunStep, SheetEdit } from "../schema"
+import { awardLine, runStep } from "../schema"
+import type { ScriptTemplate } from "../schema/choices"
+import { isSaidElsewhere, templateForMeeting, usualSteps } from "./drafting"
+import type { SheetGround } from "./fields"
+import { agendaKeys, rostrumMark } from "./fields"
+
+const made = (steps: readonly CustomStep[], item: string, makeId: () => string): RunStep[] =>
+  steps.map((step) => runStep.parse({ ...step, item, id: makeId() }))
+
+/** The steps of a meeting from a template and its agenda. */
+export function draftSteps(template: ScriptTemplate, meeting: MeetingPlan, makeId: () => string): RunStep[] {
+  const keys = agendaKeys(meeting)
+  const frame = (part: "before" | "after") =>
+    made(
+      SCRIPT_FRAMES[template][part].filter((step) => !isSaidElsewhere(step, "", keys)),
+      "",
+      makeId,
+    )
+  return [
+    ...frame("before"),
+    ...keys.flatMap((item) => made(usualSteps(item, template, keys), item, makeId)),
+    ...frame("after"),
+  ]
+}
+
+/** Whether the steps go through the agenda: each item, no other, in its order. */
+export const followsAgenda = (steps: readonly RunStep[], meeting: MeetingPlan): boolean =>
+  isSame([...new Set(steps.flatMap(({ item, minutes }) => (item && minutes !== 0 ? item : [])))], agendaKeys(meeting))
+
+/**
+ * The steps in the order of the agenda, with new ones for new items. Nothing that was written is lost: a step of the office's
+ * own moves with the item before it, and the steps of an item that has gone stay, with 0 minutes, which leaves them out. So
+ * does a usual step, such as the anthem, that has become an item.
+ */
+function afterAgenda(sheet: RunContent, { meeting, event }: SheetGround, makeId: () => string): RunStep[] {
+  const keys = agendaKeys(meeting)
+  const template = sheet.template ?? templateForMeeting(meeting, event.settings.attendance.body)
+  const steps = sheet.steps.map((step) => (isSaidElsewhere(step, step.item, keys) ? { ...step, minutes: 0 } : step))
+  const closing = steps.findIndex(({ title }) => /闭幕|散会/.test(title))
+  const last = steps.findLastIndex(({ item }) => item !== "") + 1 || (closing < 0 ? steps.length : closing)
+  let block = ""
+  const kept = steps
+    .slice(0, last)
+    .map((step) =>
+      step.item === "" || keys.includes(step.item)
+        ? step
+        : { ...step, item: "", minutes: 0, title: step.title.replace("{议题}", () => step.item).slice(0, 100) },
+    )
+  const blocks = groupedBy(kept, ({ item }) => {
+    block = item || block
+    return block
+  })
+  const ofItem = (key: string): RunStep[] => {
+    const own = blocks.get(key) ?? []
+    return own.some(({ item, minutes }) => item === key && minutes !== 0)
+      ? own
+      : [...made(usualSteps(key, template, keys), key, makeId), ...own]
+  }
+  return [...(blocks.get("") ?? []), ...keys.flatMap(ofItem), ...steps.slice(last)]
+}
+
+/** Reads lines of recipient, award and presenter, typed or pasted from a spreadsheet. Refuses award_line_wrong with its number. */
+function readAwards(text: string): Outcome<AwardLine[]> {
+  const awards: AwardLine[] = []
+  for (const [at, line] of text.split("\n").entries()) {
+    if (line.trim() === "") continue
+    const [recipient, award, presenter = "", ...more] = line
+      .split(line.includes("\t") ? "\t" : /[,，]/)
+      .map((cell) => cell.trim())
+    const read = awardLine.safeParse({ recipient, award, presenter })
+    if (!read.success || more.some(Boolean)) return refuse({ code: "award_line_wrong", line: at + 1 })
+    awards.push(read.data)
+  }
+  return accept(awards)
+}
+
+/** What an edit changes of a sheet. Refusals: changed_meanwhile, award_line_wrong. */
+export function sheetChange(
+  sheet: RunContent,
+  ask: SheetEdit,
+  ground: SheetGround,
+  makeId: () => string,
+): Outcome<Partial<RunContent>> {
+  if (ask.edit === "people")
+    return accept({ chairId: ask.chairId, crew: ask.crew.filter(({ personId, backupId }) => personId || backupId) })
+  if (ask.edit === "waiting") return accept({ waiting: ask.waiting.filter(({ title }) => title !== "") })
+  if (ask.edit === "follow")
+    return accept({ steps: afterAgenda(sheet, ground, makeId), rostrumSeen: rostrumMark(ground) })
+  if (ask.edit === "awards") {
+    const awards = readAwards(ask.lines)
+    return awards.ok ? accept({ awards: awards.value }) : awards
+  }
+  const before = sheet.steps.find(({ id }) => id === ask.stepId)
+  const steps = sheet.steps.filter((step) => step !== before)
+  const at = steps.findIndex(({ id }) => id === ask.afterId) + 1
+  if ((ask.stepId && !before) || (ask.afterId && at === 0)) return refuse({ code: "changed_meanwhile" })
+  if (!ask.remove)
+    steps.splice(at, 0, {
+      ...ask.step,
+      id: before?.id ?? makeId(),
+      item: before?.item ?? "",
+      leastMinutes: before?.leastMinutes,
+      cues: ask.step.cues.filter(({ text }) => text !== ""),
+    })
+  return accept({ steps })
+}
+
+/** Everybody whom a sheet names by id. */
+export const peopleOfSheet = ({ chairId, steps, crew, waiting }: RunContent): string[] =>
+  [
+    chairId,
+    ...steps.map(({ whoId }) => whoId),
+    ...crew.map(({ backupId }) => backupId),
+    ...[...steps.flatMap(({ cues }) => cues), ...crew, ...waiting].map(({ personId }) => personId),
+  ].flatMap((id) => id ?? [])

@@ -1,0 +1,172 @@
+import { enumerated } from "@/lib/kernel/listed"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { BLANK } from "@/lib/day/votes/rules/sentences"
+import type { SpokenRound, SpokenVoting } from "@/lib/day/votes/schema/spoken"
+import {
+  ADOPT_TELLERS,
+  CALL_TO_COUNT,
+  CALL_TO_REPEAT,
+  CALL_TO_REPORT,
+  FURTHER_ROUND,
+  OATH,
+  VOID_NOTE,
+} from "../data/election"
+import { SCRIPT_FIELD } from "../schema/choices"
+import { isElectionItem } from "./drafting"
+
+/** `at`: the place of the step's item in the agenda, or -1. `leader`: who was named to lead the oath. */
+type VotingScene = {
+  readonly meeting: MeetingPlan
+  readonly voting?: SpokenVoting
+  readonly at: number
+  readonly leader?: string
+}
+/** The rounds that are voted on at the same time, each on a ballot of its own. */
+type Ballots = readonly SpokenRound[]
+
+export const roundsAt = ({ meeting, voting }: Omit<VotingScene, "at">): SpokenRound[] =>
+  voting?.rounds.filter(({ meetingId }) => meetingId === meeting.id) ?? []
+
+/** Among the election items of an agenda, the place of the one whose title has most in common with a round. */
+function itemOfRound({ name, posts, isPreliminary }: SpokenRound, { agenda }: MeetingPlan): number {
+  const pairs = [name, ...posts].flatMap((text) => [...text].slice(1).map((char, at) => `${[...text][at]}${char}`))
+  const scores = agenda.map(({ title }) =>
+    isElectionItem(title)
+      ? pairs.filter((pair) => title.includes(pair)).length + (title.includes("预选") === isPreliminary ? 1000 : 0)
+      : -1,
+  )
+  return scores.indexOf(Math.max(...scores))
+}
+
+/** The ballots of an item in the order in which they are cast. An item that is no election is about all of the meeting's. */
+export function ballotsInOrder(scene: VotingScene): Ballots[] {
+  const isElection = isElectionItem(scene.meeting.agenda[scene.at]?.title ?? "")
+  const rounds = roundsAt(scene).filter((round) => !isElection || itemOfRound(round, scene.meeting) === scene.at)
+  const places = new Map<string | null, number>()
+  const ordered: SpokenRound[][] = []
+  for (const round of rounds) {
+    const place = (places.get(round.followsId) ?? -1) + 1
+    places.set(round.id, place)
+    ordered[place] = [...(ordered[place] ?? []), round]
+  }
+  return ordered
+}
+
+const lines = (texts: readonly string[]): string => [...new Set(texts)].join("\n")
+const team = (ballots: Ballots, role: "tellers" | "chiefTellers" | "counters"): string[] => [
+  ...new Set(ballots.flatMap((round) => round[role])),
+]
+/** A figure of each ballot; named after it where they differ. */
+const ofEach = (ballots: Ballots, figure: "heads" | "issued" | "returned"): string =>
+  ballots.every((round) => round[figure] === ballots[0]?.[figure])
+    ? (ballots[0]?.[figure] ?? "")
+    : lines(ballots.map((round) => `${round.spokenTitle}：${round[figure]}`))
+
+const allVoid = (ballots: Ballots): boolean => ballots.length > 0 && ballots.every(({ isVoid }) => isVoid)
+
+const BALLOT_FIELDS: Readonly<Record<string, (ballots: Ballots) => string>> = {
+  监票人名单(ballots) {
+    const chiefs = team(ballots, "chiefTellers")
+    const others = team(ballots, "tellers").filter((name) => !chiefs.includes(name))
+    const tellers = others.length === 0 && chiefs.length > 0 ? "" : `，${enumerated(others) || BLANK}担任监票人`
+    return `建议由${enumerated(chiefs) || BLANK}担任总监票人${tellers}。计票人由${enumerated(team(ballots, "counters")) || BLANK}担任。`
+  },
+  清点结果: (ballots) => ofEach(ballots, "heads") || `经清点，应到${BLANK}人，实到${BLANK}人。`,
+  选票说明: (ballots) =>
+    ballots.flatMap(({ ballot }) => ballot).join("\n") || `选举${BLANK}，应选${BLANK}名，候选人${BLANK}名。`,
+  发出选票: (ballots) => ofEach(ballots, "issued") || `共发出选票${BLANK}张。`,
+  写票说明: (ballots) => lines(ballots.flatMap(({ marking }) => marking)) || "（宣读选票上的说明）",
+  收回选票: (ballots) => ofEach(ballots, "returned") || `发出选票${BLANK}张，收回选票${BLANK}张。`,
+  开始计票: (ballots) => (allVoid(ballots) ? CALL_TO_REPEAT : CALL_TO_COUNT),
+  报告计票: (ballots) => (allVoid(ballots) ? VOID_NOTE : CALL_TO_REPORT),
+  选举结果: (ballots) =>
+    ballots
+      .flatMap(({ title, spokenTitle, result, isVoid }) =>
+        isVoid
+          ? `${spokenTitle}无效，须重新投票。`
+          : result.length > 0
+            ? result
+            : `（按宣布词宣布“${title.replace(/[（）]/g, " ").trim()}”的结果）`,
+      )
+      .join("\n") || "（按宣布词宣布选举结果）",
+}
+
+/** All that is said in the rounds after the first. Tellers are adopted again only where they are others. */
+function furtherRounds(scene: VotingScene): string {
+  const all = ballotsInOrder(scene)
+  const scripts = all.slice(1).map((ballots, at) => {
+    const adopted = team(all[at] ?? [], "tellers")
+    const adopt = team(ballots, "tellers").some((name) => !adopted.includes(name)) ? `${ADOPT_TELLERS}\n` : ""
+    const script = (adopt + FURTHER_ROUND).replace(
+      SCRIPT_FIELD,
+      (_, name: string) => BALLOT_FIELDS[name]?.(ballots) ?? "",
+    )
+    return [
+      lines(ballots.map(({ heading }) => heading)),
+      ...ballots.flatMap(({ annulled }) => annulled),
+      `现在进行${enumerated(ballots.map(({ spokenTitle }) => spokenTitle))}。`,
+      script,
+    ].join("\n")
+  })
+  const isSettled = all.at(-1)?.every(({ isFinal }) => isFinal)
+  return [...scripts, ...(isSettled ? [] : ["（如须继续投票，准备好下一轮后，其主持词列在此处）"])].join("\n")
+}
+
+/** Those whom this meeting has elected, or in a meeting without elections those of the whole session. */
+function sworn(scene: VotingScene): { names: string[]; isComplete: boolean } {
+  const own = roundsAt(scene)
+  const rounds = own.length > 0 ? own : (scene.voting?.rounds ?? [])
+  const names = [...new Set(rounds.flatMap((round) => round.sworn))]
+  const isDone = ({ id, isFinal }: SpokenRound) =>
+    isFinal || scene.voting?.rounds.some(({ followsId }) => followsId === id)
+  return { names, isComplete: names.length > 0 && rounds.every(isDone) }
+}
+
+/** A title without what only says that it is voted on. */
+const subjectOf = (title: string): string =>
+  title.replace(/^(?:审议|讨论|表决|通过|决定|批准|[并和])+|草案|[《》“”（）()\s]/g, "")
+
+/** The votes on an item: those of its name, and for an item about several things those that no other item names. */
+function voteResults({ meeting: { agenda }, voting, at }: VotingScene): string {
+  const title = agenda[at]?.title ?? ""
+  const votes = voting?.votes ?? []
+  const own = votes.filter((vote) => subjectOf(vote.title) === subjectOf(title))
+  if (own.length > 0) return own.map(({ result }) => result).join("\n")
+  const several = agenda.filter((item) => /各项|若干|等|任免|任命/.test(item.title))
+  const unnamed = votes.filter((vote) => agenda.every((item) => subjectOf(item.title) !== subjectOf(vote.title)))
+  const parts = unnamed.filter(
+    (vote) => subjectOf(title).includes(subjectOf(vote.title)) || (several.length === 1 && several[0] === agenda[at]),
+  )
+  return (
+    parts.map((vote) => `${vote.title}：${vote.result}`).join("\n") ||
+    `赞成${BLANK}票，反对${BLANK}票，弃权${BLANK}票。\n（按表决结果报告单宣布是否通过）`
+  )
+}
+
+/** The fields that votes and elections fill. They are never open: what is not known yet is a blank for the chair's pen. */
+export const VOTING_FIELDS: Readonly<Record<string, (scene: VotingScene) => string>> = {
+  表决结果: voteResults,
+  ...Object.fromEntries(
+    Object.entries(BALLOT_FIELDS).map(([name, value]) => [
+      name,
+      (scene: VotingScene) => value(ballotsInOrder(scene)[0] ?? []),
+    ]),
+  ),
+  // A round that repeats an annulled first one takes its steps, and says so before its ballots are described.
+  选票说明(scene) {
+    const ballots = ballotsInOrder(scene)[0] ?? []
+    return [...ballots.flatMap(({ annulled }) => annulled), BALLOT_FIELDS.选票说明?.(ballots) ?? ""].join("\n")
+  },
+  后续投票: furtherRounds,
+  宣誓人(scene) {
+    const { names, isComplete } = sworn(scene)
+    return enumerated(isComplete ? names : [...names, BLANK])
+  },
+  领誓(scene) {
+    const { names, isComplete } = sworn(scene)
+    return isComplete && names.length === 1
+      ? `请${names[0]}宣誓。\n（宣誓人左手抚按《中华人民共和国宪法》，右手举拳，诵读誓词）`
+      : `请${scene.leader ?? names[0] ?? BLANK}领誓。\n（领誓人左手抚按《中华人民共和国宪法》，右手举拳，领诵誓词；其他宣誓人右手举拳，跟诵誓词）`
+  },
+  誓词: () => OATH,
+}

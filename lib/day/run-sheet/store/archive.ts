@@ -1,0 +1,26 @@
+import { dayOf } from "@/lib/kernel/zoned"
+import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { printRunSheet } from "./papers"
+
+/** The run sheet of each meeting that has one. */
+export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
+  const { actor, event, locale } = ask
+  const eventId = event.id
+  const sheets = await db().runSheet.findMany({
+    where: { meeting: { eventId, cancelledAt: null } },
+    select: { meeting: { select: { id: true, title: true, startsAt: true } } },
+    orderBy: { meeting: { startsAt: "asc" } },
+  })
+  const papers = sheets.map(
+    ({ meeting: { id, title, startsAt } }): ArchivePaper => ({
+      key: id,
+      kind: "preparation",
+      title: wordsFor(locale, "archive")("named", { of: title, paper: wordsFor(locale, "live")("papers.sheet") }),
+      day: startsAt ? dayOf(startsAt, event.zone) : undefined,
+      file: () => printRunSheet(actor, { eventId, meetingId: id, paper: "sheet", format: "pdf" }, ask),
+    }),
+  )
+  return { papers, missing: [] }
+}

@@ -1,0 +1,85 @@
+import type { z } from "zod"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { writeAudit } from "@/lib/core/audit/store"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { newId } from "@/lib/platform/new-id"
+import { mayCallSteps } from "../policy"
+import { marksOf } from "../queries/live"
+import { sheetWithGround } from "../queries/sheets"
+import { draftSteps, peopleOfSheet, sheetChange } from "../rules/edit"
+import type { SheetGround } from "../rules/fields"
+import { rostrumMark } from "../rules/fields"
+import { FINISHED, runState } from "../rules/run"
+import type { RunContent, SheetEdit } from "../schema"
+import { type draftSheetAsk, MOST_AWARDS, MOST_STEPS, runContent } from "../schema"
+
+/** Characters of all scripts of a meeting: the checks of every page read them. */
+export const MOST_WORDS = 30_000
+
+/** Refusals: no_such_meeting, changed_meanwhile, run_sheet_too_big, step_has_begun, no_such_person, and those of `lockForDay`. */
+const writeSheet = (
+  actor: Actor,
+  { eventId, meetingId, revision }: MeetingInEvent & { revision: number | null },
+  change: (sheet: RunContent, ground: SheetGround) => Outcome<Partial<RunContent>>,
+) =>
+  inEventAs(actor, eventId, mayCallSteps, async (tx, event) => {
+    const found = await sheetWithGround(event, meetingId, tx)
+    if (!found) return refuse({ code: "no_such_meeting" })
+    if ((found.sheet?.revision ?? null) !== revision) return refuse({ code: "changed_meanwhile" })
+    const before = found.sheet ?? runContent.parse({ steps: [] })
+    const changed = change(before, found.ground)
+    if (!changed.ok) return changed
+    const { data: content } = runContent.safeParse({ ...before, ...changed.value })
+    if (!content || content.steps.reduce((sum, { script }) => sum + script.length, 0) > MOST_WORDS)
+      return refuse({ code: "run_sheet_too_big", steps: MOST_STEPS, words: MOST_WORDS, awards: MOST_AWARDS })
+    const named = new Set(peopleOfSheet(before))
+    if (peopleOfSheet(content).some((id) => !named.has(id) && !listedAs(found.ground.plan.participants, id)))
+      return refuse({ code: "no_such_person" })
+    // Written first: this waits for a press that is under way, and keeps the next one out.
+    await tx.runSheet.upsert({
+      where: { meetingId },
+      create: { meetingId, content },
+      update: { content, revision: { increment: 1 } },
+    })
+    const { begun } = runState((await marksOf(meetingId, tx)).marks)
+    if (begun.some(({ id }) => id !== FINISHED && content.steps.every((step) => step.id !== id)))
+      return refuse({ code: "step_has_begun" })
+    const scripts = (of: RunContent, without: RunContent) => ({
+      wording: of.steps
+        .flatMap(({ script }) => (without.steps.some((step) => step.script === script) ? [] : script))
+        .join("\n"),
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: found.sheet ? "script.update" : "script.create",
+      subject: { kind: "meeting", id: meetingId, title: found.ground.meeting.title },
+      before: scripts(before, content),
+      after: scripts(content, before),
+    })
+    return accept(null)
+  })
+
+/** Writes the steps of a meeting from a template and its agenda, in the place of those it has. */
+export const draftRunSheet = (actor: Actor, ask: z.output<typeof draftSheetAsk>) =>
+  writeSheet(actor, ask, (_, ground) =>
+    accept({
+      template: ask.template,
+      steps: draftSteps(ask.template, ground.meeting, newId),
+      rostrumSeen: rostrumMark(ground),
+    }),
+  )
+
+/** Changes a sheet, also while its meeting runs (`sheetChange`). */
+export const editRunSheet = (actor: Actor, ask: SheetEdit) =>
+  writeSheet(actor, ask, (sheet, ground) => sheetChange(sheet, ask, ground, newId))
+
+/** Gives every step of a sheet the script that `reword` makes of it. */
+export const rewordScripts = (
+  actor: Actor,
+  ask: MeetingInEvent & { revision: number },
+  reword: (step: RunContent["steps"][number]) => string,
+) => writeSheet(actor, ask, ({ steps }) => accept({ steps: steps.map((step) => ({ ...step, script: reword(step) })) }))

@@ -1,0 +1,49 @@
+import type { z } from "zod"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import { handOutReport } from "@/lib/session/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { refuse } from "@/lib/kernel/outcome"
+import { sentenceText } from "@/lib/kernel/sentence"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { runSheetFor } from "../queries/sheets"
+import { peopleOfSheet } from "../rules/edit"
+import { paperMark, shownSteps } from "../rules/fields"
+import { scriptGaps } from "../rules/gaps"
+import { runPaperBlocks, sheetLead } from "../rules/papers"
+import type { runPaperAsk } from "../schema"
+
+/**
+ * A paper of a run sheet, marked as a draft unless the meeting is published as it stands. A script with gaps is a draft too, and
+ * begins with them. Remembers what stood on it. Refuses nothing_to_print.
+ */
+export async function printRunSheet(
+  actor: UserActor,
+  { paper, format, ...ask }: z.output<typeof runPaperAsk>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const found = await runSheetFor(actor, ask)
+  if (!found?.sheet) return refuse({ code: "nothing_to_print" })
+  const { sheet, ground } = found
+  const t = wordsFor(when.locale, "live")
+  const blocks = runPaperBlocks(paper, sheet, ground, t)
+  if (blocks.length === 0) return refuse({ code: "nothing_to_print" })
+  const gaps = (paper === "script" ? scriptGaps(sheet, ground) : []).map((gap) => ({
+    kind: "text" as const,
+    text: sentenceText(wordsFor(when.locale, "runSheet"), gap, { locale: when.locale, zone: ground.event.zone }),
+  }))
+  const report = {
+    blocks: [...gaps, ...blocks],
+    title: `${ground.meeting.title} ${t(`papers.${paper}`)}`,
+    subtitle: sheetLead(sheet, ground, t, when.locale),
+    landscape: paper === "sheet",
+    mark: found.unpublished || gaps.length > 0 ? t("draft") : "",
+  }
+  const people = [...new Set([...peopleOfSheet(sheet), ...shownSteps(sheet, ground).flatMap(({ whoIds }) => whoIds)])]
+  const mark = JSON.stringify({ [paper]: paperMark(paper, sheet, ground) })
+  const onceMade = () =>
+    db().$executeRaw`UPDATE "RunSheet" SET printed = printed || ${mark}::jsonb WHERE "meetingId" = ${ask.meetingId}`
+  return handOutReport(actor, ground.event, { report, format, people, onceMade }, when)
+}

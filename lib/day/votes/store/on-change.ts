@@ -1,0 +1,88 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { accept } from "@/lib/kernel/outcome"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { passingRoles, staffAmong } from "@/lib/core/contracts/roles"
+import type { Named, OnChange } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { Tx } from "@/lib/platform/db"
+import { electionsIn } from "../queries"
+
+const say = wordsOf("votes")
+const LISTS = ["tellers", "counters"] as const
+
+/** Elections whose ballots have not been issued. */
+const electionsToCome = async (eventId: string, tx: Tx) =>
+  (await electionsIn(eventId, tx)).filter(({ state }) => state === "draft" || state === "approved")
+
+/**
+ * A teller is followed by an ordinary member of the same delegation who is no candidate, a counter by staff. The meeting has to
+ * approve a new teller, so the election is a draft again.
+ */
+const tellers = passingRoles({
+  title: () => say((t) => t("onChange.title")),
+  page: "attendance",
+  byName: true,
+  async held({ person, covers, others }, { event, before }, tx) {
+    const elections = await electionsToCome(event.id, tx)
+    const names = displayNames(elections.length > 0 ? before.participants : [])
+    const own = names.get(person.id) ?? person.name
+    return elections.flatMap(({ id, title, meetingId, setup, state }) => {
+      const meeting = before.meetings.find((other) => other.id === meetingId)
+      if (!meeting || meeting.cancelled || !covers(meeting)) return []
+      const posts = elections.filter((other) => other.meetingId === meetingId).flatMap((other) => other.setup.posts)
+      const busy = new Set([
+        ...setup.tellers,
+        ...setup.counters,
+        ...posts.flatMap(({ candidates, shortlisted = [] }) => [...candidates, ...shortlisted]),
+      ])
+      return LISTS.filter((list) => setup[list].includes(own)).map((list) => {
+        const free = others(meeting).filter((other) => !busy.has(names.get(other.id) ?? other.name))
+        const there = resolveScope(meeting.scopes, before.participants)
+        const members = free.filter((other) => other.category === "DEPUTY" && there.has(other.id)).reverse()
+        const fellows = members.filter(({ groupId }) => groupId === person.groupId)
+        const post = list === "tellers" && setup.chiefTellers.includes(own) ? "chiefTellers" : list
+        return {
+          key: `${list} ${id}`,
+          name: say((t) => `${title} · ${t(post)}`),
+          successors: list === "tellers" ? [...new Set([...fellows, ...members])] : staffAmong(free, person),
+          memo: state,
+        }
+      })
+    })
+  },
+  async pass({ tx, actor, event }, { key, from, to, back, memo }) {
+    const [list, id] = key.split(" ")
+    const election = (await electionsToCome(event.id, tx)).find((other) => other.id === id)
+    if (!election || !from || !to) return accept(false)
+    const { setup, title } = election
+    const names = displayNames(await participantsOf(event.id, tx))
+    const renames = from.id === to.id
+    const listedAs = (person: Named): string => (renames ? undefined : names.get(person.id)) ?? person.name
+    const holders = list === "tellers" ? setup.tellers : setup.counters
+    const old =
+      holders.find((name) => name === listedAs(from)) ??
+      holders.find((name) => splitAnnotation(name).name === from.name)
+    if (old === undefined) return accept(false)
+    const swapped = (all: readonly string[]): string[] => all.map((name) => (name === old ? listedAs(to) : name))
+    const lists = {
+      tellers: swapped(setup.tellers),
+      chiefTellers: swapped(setup.chiefTellers),
+      counters: swapped(setup.counters),
+    }
+    const state = renames || list === "counters" ? election.state : back && memo === "approved" ? memo : "draft"
+    await tx.election.update({ where: { id }, data: { setup: { ...setup, ...lists }, state } })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "election.update",
+      subject: { kind: "meeting", id: election.meetingId, title },
+      before: { names: [old] },
+      after: { names: [listedAs(to)] },
+    })
+    return accept(true)
+  },
+})
+
+export const onChange = { tellers } satisfies OnChange

@@ -1,0 +1,108 @@
+import type { z } from "zod"
+import { rollSubtitle } from "@/lib/day/attendance/rules/papers"
+import { neededFor } from "@/lib/day/attendance/rules/quorum"
+import { chairSentence } from "@/lib/day/attendance/rules/tally"
+import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { momentLabel } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import { type Voting, votingFor } from "../queries"
+import { electionCount } from "../rules/double-entry"
+import { ballotBlocks, listBlocks, paperLook, routeBlocks, sheetBlocks } from "../rules/papers"
+import {
+  announcementBlocks,
+  headCountBlocks,
+  issueBlocks,
+  papersOf,
+  resultBlocks,
+  returnedBlocks,
+  tellerReportBlocks,
+} from "../rules/reports"
+import { roundTitle, type VoteWords } from "../rules/sentences"
+import { voteSentence } from "../rules/vote"
+import type { ElectionPaper, KeptElection } from "../schema/election"
+import type { votePaperAsk } from "../schema/paper"
+
+type Ask = z.output<typeof votePaperAsk>
+type Content = Omit<ReportPaper, "subtitle">
+
+function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords): Content | null {
+  const vote = votes.find((candidate) => candidate.id === id)
+  if (!vote) return null
+  const { figures, counted } = vote
+  const attendance = wordsFor(locale, "attendance")
+  const rows = [
+    [t("vote.present"), chairSentence(counted.figures, attendance)],
+    [t("vote.method"), t(`method.${figures.method}`)],
+    [
+      t("vote.share"),
+      t("vote.needed", {
+        share: attendance(`share.${figures.share}`),
+        needed: neededFor(figures.share, counted.figures.tally.due),
+      }),
+    ],
+    [t("vote.entered"), `${vote.byName} · ${momentLabel(vote.at, roll.zone, locale)}`],
+  ] as const
+  return {
+    title: t("paper.vote"),
+    mark: vote.annulledFor && t("state.annulled"),
+    blocks: [
+      { kind: "aloud", text: voteSentence(figures, counted.figures.tally, t) },
+      { kind: "facts", rows },
+      { kind: "signatures", labels: [t("counters"), attendance("paper.signSecretary")] },
+    ],
+  }
+}
+
+function electionBlocks(election: KeptElection, paper: ElectionPaper, voting: Voting, words: VoteWords): ReportBlock[] {
+  if (paper === "lists") return listBlocks(election, voting.roll, words)
+  if (paper === "route") return routeBlocks(election, voting.blocks, words)
+  if (paper === "ballot") return ballotBlocks(election, words)
+  if (paper === "sheets") return sheetBlocks(election, words)
+  if (paper === "headCount") return headCountBlocks(election, words)
+  if (paper === "issue") return issueBlocks(election, words)
+  if (paper === "returned") return returnedBlocks(election, words)
+  const counted = electionCount(election)
+  const blocksOf = { result: resultBlocks, report: tellerReportBlocks, announcement: announcementBlocks }[paper]
+  return counted ? blocksOf(election, counted, words) : []
+}
+
+function electionPaper(voting: Voting, id: string, paper: ElectionPaper, words: VoteWords): Content | null {
+  const { t } = words
+  const election = voting.elections.find((candidate) => candidate.id === id)
+  if (!election || !papersOf(election).includes(paper)) return null
+  return {
+    title: `${roundTitle(election, words)} · ${t(`paper.${paper}`)}`,
+    blocks: electionBlocks(election, paper, voting, words),
+    ...paperLook(election, paper === "ballot", words),
+  }
+}
+
+/** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
+export async function printVoting(
+  actor: UserActor,
+  ask: Ask,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const voting = await votingFor(actor, { eventId: ask.eventId, meetingId: ask.meeting }, when.now)
+  if (!voting) return refuse({ code: "no_such_event" })
+  const { event, roll } = voting
+  const words = { t: wordsFor(when.locale, "votes"), locale: when.locale }
+  const content =
+    ask.paper === "vote" ? votePaper(voting, ask.id, words) : electionPaper(voting, ask.id, ask.paper, words)
+  if (!content) return refuse({ code: "nothing_to_print" })
+  const setup = voting.elections.find(({ id }) => id === ask.id)?.setup
+  const named = new Set(
+    setup && [...setup.tellers, ...setup.counters, ...setup.posts.flatMap(({ candidates }) => candidates)],
+  )
+  const people = roll.people.flatMap(({ id, name }) => (named.has(name) ? id : []))
+  return handOutReport(
+    actor,
+    event,
+    { report: { ...content, subtitle: rollSubtitle(roll, when.locale) }, people, version: roll.version },
+    when,
+  )
+}

@@ -1,0 +1,97 @@
+import type { z } from "zod"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { inRegister } from "@/lib/day/attendance/store/open"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { electionsOf } from "@/lib/day/votes/queries"
+import { freeColour, heldBeside } from "@/lib/day/votes/rules/candidates"
+import type { annulElectionAsk, KeptElection } from "@/lib/day/votes/schema/election"
+import { pollsOf } from "../queries/polls"
+import { earlierProjects } from "../queries/projects"
+import { projectKey, readItems } from "../rules/items"
+import { termsToFollow } from "../rules/result"
+import type { savePollAsk } from "../schema/asks"
+import { pollRules } from "../schema/poll"
+import { withdrawProjects } from "./projects"
+import { pollStep } from "./step"
+
+/** The other polls and the elections whose ballots may be in the room at the same time. */
+const ballotsBeside = async (ask: MeetingInEvent, id: string | null, tx: Tx): Promise<KeptElection[]> =>
+  heldBeside([...(await electionsOf(ask, tx)), ...(await pollsOf(ask, tx))], id)
+
+/**
+ * Creates a poll, or changes one whose ballots have not been issued; its list then has to be settled again. Refusals: no_such_poll,
+ * poll_moved_on, poll_colour_taken, no_such_project, poll_too_many_places, and those of `readItems`.
+ */
+export const savePoll = (actor: Actor, ask: z.output<typeof savePollAsk>, now: Date) =>
+  inRegister(actor, ask, now, async ({ tx, event, audit }) => {
+    const { electionId: id, eventId, meetingId, title, colour } = ask
+    const before = (await pollsOf(ask, tx)).find((poll) => poll.id === id)
+    if (id !== null && !before) return refuse({ code: "no_such_poll" })
+    if (before && before.state !== "draft" && before.state !== "approved") return refuse({ code: "poll_moved_on" })
+    const kind = before?.kind ?? ask.kind
+    const same = (await ballotsBeside(ask, id, tx)).find((other) => other.colour === colour)
+    if (same) return refuse({ code: "poll_colour_taken", input: "colour", title: same.title })
+
+    const offered = kind === "rating" ? (await earlierProjects(actor, event, tx)).map(({ item }) => item) : []
+    const known = [...offered, ...(before?.terms.items ?? [])]
+    const rated = [...new Set(ask.projects)].map((key) =>
+      known.find(({ project }) => project && projectKey(project) === key),
+    )
+    if (rated.includes(undefined)) return refuse({ code: "no_such_project" })
+    const items = readItems(
+      ask.lines,
+      rated.filter((item) => item !== undefined),
+    )
+    if (!items.ok) return items
+    const count = items.value.length
+    if (kind === "projects" && ask.places > count)
+      return refuse({ code: "poll_too_many_places", input: "places", count })
+
+    const data = { title, colour, setup: { ...pollRules.parse(ask), items: items.value }, state: "draft" }
+    const saved = before
+      ? await tx.poll.update({ where: { id: before.id }, data })
+      : await tx.poll.create({ data: { eventId, meetingId, kind, ...data } })
+    await audit(before ? "poll.update" : "poll.create", { title, count })
+    return accept({ electionId: saved.id })
+  })
+
+/** The list is settled, so that ballots are printed without the word 票样. */
+export const approvePoll = pollStep({ action: "poll.approve", from: ["draft"], to: "approved" }, async () => accept({}))
+
+/** Deletes a poll whose ballots have not been issued. */
+export const deletePoll = pollStep({ action: "poll.delete", from: ["draft", "approved"] }, async ({ tx, election }) => {
+  await tx.poll.delete({ where: { id: election.id } })
+  return accept({})
+})
+
+/**
+ * Declares a round void, with a reason, and withdraws the follow-up items of its projects. All of it stays readable. Refuses
+ * poll_is_followed while a later round rests on its result.
+ */
+export const annulPoll = pollStep<z.output<typeof annulElectionAsk>>(
+  { action: "poll.annul", from: ["issued", "announced"], to: "annulled" },
+  async ({ tx, election: poll, all }, { reason }, actor, now) => {
+    const after = (id: string): KeptElection[] =>
+      all.filter(({ followsId }) => followsId === id).flatMap((next) => [next, ...after(next.id)])
+    if (after(poll.id).some(({ state }) => state !== "annulled")) return refuse({ code: "poll_is_followed" })
+    await tx.poll.updateMany({ where: { followsId: poll.id }, data: { followsId: null } })
+    await tx.poll.update({ where: { id: poll.id }, data: { annulledFor: reason } })
+    const withdrawn = await withdrawProjects(tx, actor, poll, reason, now)
+    return withdrawn.ok ? accept({ reason }) : withdrawn
+  },
+)
+
+/** Prepares the next round for what is not settled, with the same rules, on paper of another colour. Refuses poll_moved_on. */
+export const followPoll = pollStep(
+  { action: "poll.follow", from: ["announced", "annulled"] },
+  async ({ tx, election: poll, all }, ask) => {
+    const setup = termsToFollow(poll)
+    if (!setup || poll.followedIn) return refuse({ code: "poll_moved_on" })
+    const { eventId, meetingId, kind, title } = poll
+    const colour = freeColour([...all, poll, ...(await ballotsBeside(ask, null, tx))])
+    await tx.poll.create({ data: { eventId, meetingId, kind, title, colour, setup, followsId: poll.id } })
+    return accept({ count: setup.items.length })
+  },
+)

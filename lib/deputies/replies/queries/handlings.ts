@@ -1,0 +1,116 @@
+import { z } from "zod"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { countPeriod } from "@/lib/core/office/rules/count-period"
+import type { Tx } from "@/lib/platform/db"
+import { suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
+import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
+import { ITEM_KINDS, UNIT_PARTS } from "@/lib/deputies/suggestions/schema/item"
+import { countedDeadline } from "../rules/state"
+import type { HandledItem, Handling, HandlingRecord, Reply } from "../schema/handling"
+import { DECISIONS, RATINGS, type Rating, REPLY_CLASSES, REQUEST_KINDS } from "../schema/kinds"
+
+const named = { select: { name: true } } as const
+const withDue = { select: { due: true } } as const
+const inRounds = { orderBy: { round: "asc" } } as const
+const REPLY = { promise: { include: { followUp: withDue, reports: inRounds } } } as const
+const ITEM = {
+  id: true,
+  kind: true,
+  state: true,
+  number: true,
+  title: true,
+  subject: true,
+  intake: { select: { title: true, year: true } },
+  signers: { where: SIGNED, select: { personId: true, name: true, person: named }, orderBy: { position: "asc" } },
+  key: { include: { leader: named } },
+  assignments: { where: { part: { not: "assisting" }, endedOn: "", replies: { some: {} } }, select: { id: true } },
+} as const satisfies Prisma.SuggestionSelect
+const HANDLING = {
+  unit: named,
+  followUp: withDue,
+  suggestion: { select: ITEM },
+  replies: { ...inRounds, include: REPLY },
+  requests: { orderBy: [{ askedOn: "asc" }, { id: "asc" }] },
+} satisfies Prisma.SuggestionAssignmentInclude
+
+const itemKind = z.enum(ITEM_KINDS)
+const unitPart = z.enum(UNIT_PARTS)
+const requestChoices = z.object({ kind: z.enum(REQUEST_KINDS), decision: z.enum(DECISIONS) })
+const ratingOf = (stored: string): Rating | null => RATINGS.find((rating) => rating === stored) ?? null
+
+function itemOf(row: Prisma.SuggestionGetPayload<{ select: typeof ITEM }>): HandledItem {
+  const { id, number, title, subject, intake, key } = row
+  return {
+    id,
+    number,
+    title,
+    subject,
+    kind: itemKind.parse(row.kind),
+    year: intake.year,
+    intakeTitle: intake.title,
+    isWithdrawn: row.state === "withdrawn",
+    signers: row.signers.map(({ personId, name, person }) => ({ personId, name: person?.name ?? name })),
+    key: key && { leaderId: key.leaderId, name: key.leader?.name ?? "" },
+  }
+}
+
+const replyOf = ({ promise, ...row }: Prisma.SuggestionReplyGetPayload<{ include: typeof REPLY }>): Reply => ({
+  ...row,
+  replyClass: REPLY_CLASSES.find((letter) => letter === row.replyClass) ?? null,
+  attitude: ratingOf(row.attitude),
+  result: ratingOf(row.result),
+  promise: promise && {
+    ...promise,
+    dueOn: promise.followUp?.due ?? promise.promisedBy,
+    reports: promise.reports.map((report) => ({ ...report, attitude: null, result: ratingOf(report.result) })),
+  },
+})
+
+/** The units' parts of items, by year and number. Callers check permissions. */
+export async function handlingsWhere(tx: Tx, where: Prisma.SuggestionAssignmentWhereInput): Promise<Handling[]> {
+  const rows = await tx.suggestionAssignment.findMany({
+    where,
+    include: HANDLING,
+    orderBy: [
+      { suggestion: { intake: { year: "desc" } } },
+      { suggestion: { intakeId: "asc" } },
+      { suggestion: { serial: "asc" } },
+      { suggestionId: "asc" },
+      { id: "asc" },
+    ],
+  })
+  if (rows.length === 0) return []
+  const { periods } = await suggestionSettingsOf(tx)
+  const { ownDays } = await officeSettingsOf(tx)
+  return rows.map((row) => {
+    const { id, unitId, handedOn, endedOn, followUpId } = row
+    const record: HandlingRecord = {
+      id,
+      unitId,
+      handedOn,
+      endedOn,
+      followUpId,
+      item: itemOf(row.suggestion),
+      part: unitPart.parse(row.part),
+      unitName: row.unit?.name ?? row.unitName,
+      handedAs: row.unitName,
+      hasLeadReplied: row.suggestion.assignments.length > 0,
+      replies: row.replies.map(replyOf),
+      requests: row.requests.map((request) => ({ ...request, ...requestChoices.parse(request) })),
+    }
+    const counted = countedDeadline(record, periods, ownDays)
+    const dueOn = row.followUp?.due ?? record.replies.at(-1)?.dueOn ?? counted.due
+    const giveBackBy = countPeriod(handedOn, periods.giveBack, ownDays).due
+    return { ...record, dueOn, giveBackBy, steps: dueOn === counted.due ? counted.steps : [] }
+  })
+}
+
+/** The parts of a year's items, and of earlier ones that have a promise. */
+export const handlingsOfYear = (tx: Tx, year: number): Promise<Handling[]> =>
+  handlingsWhere(tx, {
+    OR: [
+      { suggestion: { intake: { year } } },
+      { suggestion: { intake: { year: { lt: year } } }, replies: { some: { promise: { isNot: null } } } },
+    ],
+  })

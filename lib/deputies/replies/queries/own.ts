@@ -1,0 +1,85 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { db } from "@/lib/platform/db"
+import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
+import type { ItemText } from "@/lib/deputies/suggestions/schema/item"
+import { awaitsRatingBy, owesReply } from "../rules/state"
+import type { Handling, SignerActor, UnitActor } from "../schema/handling"
+import { isUnit, openTo, REPLYING } from "./access"
+import { handlingsWhere } from "./handlings"
+
+/** The parts that the holder of a link may open; with `id`, that one alone. */
+export async function ownHandlings(actor: UnitActor | SignerActor, id?: string): Promise<Handling[]> {
+  const where = await openTo(actor)
+  return where ? handlingsWhere(db(), { AND: [where, { id }] }) : []
+}
+
+/** How many parts the holder of a link has, and how many of them wait: for a unit's reply, or for a first signer's rating. */
+export async function countOwnHandlings(actor: UnitActor | SignerActor): Promise<{ all: number; waiting: number }> {
+  const all = await ownHandlings(actor)
+  const waiting = all.filter((handling) =>
+    isUnit(actor) ? owesReply(handling) : awaitsRatingBy(handling, actor.personId),
+  )
+  return { all: all.length, waiting: waiting.length }
+}
+
+/** The requests to give an item back that the desk has granted lately. The unit sees no more of such an item than its title. */
+export const givenBackBy = ({ unitId }: UnitActor, since: string) =>
+  db().handlingRequest.findMany({
+    where: { kind: "giveBack", decision: "granted", decidedOn: { gte: since }, assignment: { unitId } },
+    select: {
+      id: true,
+      decidedOn: true,
+      assignment: { select: { suggestion: { select: { number: true, title: true } } } },
+    },
+    orderBy: { decidedOn: "desc" },
+  })
+
+export type UnitHandling = {
+  readonly handling: Handling
+  readonly text: ItemText
+  /** The first signer's number, for a unit that replies to them; else "". */
+  readonly phone: string
+  /** The other units. Only the lead unit reads what the assisting ones have said. */
+  readonly others: readonly (Pick<Handling, "id" | "unitName" | "part" | "dueOn"> & { opinion: string | null })[]
+}
+
+/** One part as its unit reads it. Null for that of another unit. */
+export async function unitHandling(actor: UnitActor, id: string): Promise<UnitHandling | null> {
+  const [handling] = await ownHandlings(actor, id)
+  if (!handling) return null
+  const suggestionId = handling.item.id
+  const { version, contact, signers } = await db().suggestion.findUniqueOrThrow({
+    where: { id: suggestionId },
+    select: {
+      version: true,
+      contact: true,
+      signers: {
+        where: SIGNED,
+        orderBy: { position: "asc" },
+        take: 1,
+        select: { person: { select: { phone: true } } },
+      },
+    },
+  })
+  const text = await db().suggestionText.findUniqueOrThrow({
+    where: { suggestionId_version: { suggestionId, version } },
+    select: { title: true, cause: true, grounds: true, plan: true },
+  })
+  const others = await handlingsWhere(db(), { suggestionId, endedOn: "", id: { not: id } })
+  return {
+    handling,
+    text,
+    phone: handling.part === "assisting" ? "" : contact || (signers[0]?.person?.phone ?? ""),
+    others: others.map((other) => ({
+      id: other.id,
+      unitName: other.unitName,
+      part: other.part,
+      dueOn: other.dueOn,
+      opinion: handling.part === "lead" && other.part === "assisting" ? (other.replies[0]?.text ?? null) : null,
+    })),
+  }
+}
+
+/** The replying parts of these items, by item. The caller has checked that the reader may read the items. */
+export const repliesToItems = async (itemIds: readonly string[]): Promise<Map<string, Handling[]>> =>
+  groupedBy(await handlingsWhere(db(), { ...REPLYING, suggestionId: { in: [...itemIds] } }), ({ item }) => item.id)

@@ -1,0 +1,34 @@
+import { z } from "zod"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+
+const news = z.array(z.object({ id: z.string(), title: z.string(), unit: z.string(), toRate: z.boolean() }))
+
+/** Days for which a co-signer's page names a new reply. */
+const NEW_FOR = 30
+
+/** The latest replies and reports on the person's items that are not rated: for the first signer until they are, for others a while. */
+export const rows: PersonLines["rows"] = (now) => Prisma.sql`
+  SELECT assignment.id, item.title, reply."unitName" AS unit, signer.position = 0 AS "toRate"
+  FROM "SuggestionSigner" signer JOIN "Suggestion" item ON item.id = signer."suggestionId"
+    JOIN "SuggestionAssignment" assignment ON assignment."suggestionId" = item.id
+    JOIN "SuggestionReply" reply ON reply."assignmentId" = assignment.id
+  WHERE signer."personId" = place."personId" AND signer.answer = 'signed'
+    AND assignment.part <> 'assisting' AND assignment."endedOn" = '' AND reply.text <> ''
+    AND CASE WHEN signer.position = 0
+      THEN reply.result = '' OR (
+        SELECT report.result = '' FROM "ReplyPromise" promise JOIN "PromiseReport" report ON report."promiseId" = promise.id
+        WHERE promise."replyId" = reply.id ORDER BY report.round DESC LIMIT 1)
+      ELSE reply."answeredOn"::date + ${NEW_FOR}::int >= (${now}::timestamptz AT TIME ZONE e.zone)::date END
+  GROUP BY assignment.id, item.title, reply."unitName", signer.position
+  ORDER BY max(reply."answeredOn") DESC, assignment.id LIMIT 3`
+
+export const lines: PersonLines["lines"] = (found) =>
+  news.parse(found).map(
+    ({ id, title, unit, toRate }): PersonLine => ({
+      at: null,
+      urgency: "planned",
+      sentence: { key: toRate ? "personLines.toRate" : "personLines.answered", values: { title, unit } },
+      path: `/replies?id=${id}`,
+    }),
+  )

@@ -1,0 +1,88 @@
+import { countPeriod } from "@/lib/core/office/rules/count-period"
+import type { OwnDays } from "@/lib/core/office/schema"
+import type { Counted } from "@/lib/core/office/schema/period"
+import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
+import type { Handling, HandlingRecord, HandlingRequest, Rated, ReplyPromise } from "../schema/handling"
+import { type HandlingState, RATINGS, type Rating, type RequestKind } from "../schema/kinds"
+
+/** The worse of attitude and result; null while there is no rating. */
+export const ratingIn = ({ attitude, result }: Pick<Rated, "attitude" | "result">): Rating | null =>
+  RATINGS.findLast((rating) => rating === attitude || rating === result) ?? null
+
+export const isRejected = (rated: Rated | undefined): boolean =>
+  rated !== undefined && ratingIn(rated) === "dissatisfied"
+
+export const isHard = ({ requests }: HandlingRecord): boolean =>
+  requests.some(({ kind, decision }) => kind === "hard" && decision === "granted")
+
+export const waitingRequest = ({ requests, endedOn }: HandlingRecord): HandlingRequest | undefined =>
+  endedOn === "" ? requests.find(({ decision }) => decision === "waiting") : undefined
+
+export const promisesOf = ({ replies }: HandlingRecord): ReplyPromise[] =>
+  replies.map(({ promise }) => promise).filter((promise) => promise !== null)
+
+/** The day on which the unit reported a promise as kept; null while it is open, or when the first signer disagrees. */
+export function keptOn({ reports }: ReplyPromise): string | null {
+  const last = reports.at(-1)
+  return last?.isKept && !isRejected(last) ? last.reportedOn : null
+}
+
+export function stateOf(handling: HandlingRecord): HandlingState {
+  const last = handling.replies.at(-1)
+  if (handling.endedOn !== "") return "ended"
+  if (handling.part === "assisting" && last) return "opined"
+  // Without a follow-up item it is known only from a ledger, which does not tell whether its opinion was given.
+  if (handling.part === "assisting" && (handling.hasLeadReplied || handling.followUpId === null)) return "moot"
+  if (!last) return waitingRequest(handling)?.kind === "giveBack" ? "givingBack" : "handling"
+  if (isRejected(last)) return "again"
+  if (last.result === null) return "toRate"
+  return promisesOf(handling).some((promise) => keptOn(promise) === null) ? "promised" : "done"
+}
+
+/** The unit owes a reply or an opinion. A request to give the item back does not stop the clock. */
+export const owesReply = (handling: HandlingRecord): boolean =>
+  ["handling", "givingBack", "again"].includes(stateOf(handling))
+
+export const isOverdue = (handling: Handling, today: string): boolean => owesReply(handling) && handling.dueOn < today
+
+/** The unit that replies to the deputy, as against one that assists or has lost the item. */
+export const isReplying = ({ part, endedOn }: HandlingRecord): boolean => part !== "assisting" && endedOn === ""
+
+/** The deadline that the office's periods give: from the last 不满意, or else from the hand-over. */
+export function countedDeadline(
+  handling: HandlingRecord,
+  periods: SuggestionSettings["periods"],
+  ownDays: OwnDays,
+): Counted {
+  const rejected = handling.replies.findLast(isRejected)
+  if (rejected) return countPeriod(rejected.ratedOn, periods.secondReply, ownDays)
+  const period = handling.part === "assisting" ? periods.assist : isHard(handling) ? periods.hardReply : periods.reply
+  return countPeriod(handling.handedOn, period, ownDays)
+}
+
+/** Whether a promise stands in the ledger of a year. One that is open at the turn of the year is in the next, carried or not. */
+export function standsInYear(promise: ReplyPromise, itemYear: number, year: number, today: string): boolean {
+  if (year <= itemYear) return year === itemYear
+  const lastOpenDay = keptOn(promise) ?? today
+  return year <= Math.max(promise.carriedTo ?? 0, Number(lastOpenDay.slice(0, 4)))
+}
+
+/** The next year into which a promise can be carried. It is never one that is over. */
+export const yearToCarryInto = ({ carriedTo }: ReplyPromise, itemYear: number, today: string): number =>
+  Math.max((carriedTo ?? itemYear) + 1, Number(today.slice(0, 4)))
+
+/** The requests that can be made now. Only the desk may enter one to give an item back after its period. */
+export function possibleRequests(handling: HandlingRecord): RequestKind[] {
+  if (stateOf(handling) !== "handling" || waitingRequest(handling)) return []
+  return handling.part === "assisting" || isHard(handling) ? ["giveBack"] : ["giveBack", "hard"]
+}
+
+/** What this person may rate: nothing unless they are the first signer, else the latest reply and the latest report on each promise. */
+export const ratableBy = (handling: HandlingRecord, personId: string): Rated[] =>
+  handling.item.signers[0]?.personId === personId
+    ? [...handling.replies.slice(-1), ...promisesOf(handling).flatMap(({ reports }) => reports.slice(-1))]
+    : []
+
+/** Nobody is asked to rate a reply that is known only from a ledger. */
+export const awaitsRatingBy = (handling: HandlingRecord, personId: string): boolean =>
+  ratableBy(handling, personId).some(({ result, text }) => result === null && text !== "")

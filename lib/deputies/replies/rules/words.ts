@@ -1,0 +1,74 @@
+import type { Say } from "next-intl"
+import { clauses } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
+import type { HandledItem, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
+import { REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
+import { keptOn } from "./state"
+
+/** The noun's messages in one language, with the classes that the office uses. */
+export type ReplyWords = {
+  readonly t: Say<"replies">
+  readonly locale: Locale
+  readonly classes: SuggestionSettings["classes"]
+}
+
+export const classesOf = (classes: SuggestionSettings["classes"]): ReplyClass[] =>
+  REPLY_CLASSES.filter((letter) => classes.includes(letter))
+
+/** A类（已经解决）. The last class of an office is always the one for reference. */
+export function classText(letter: ReplyClass, { t, classes }: ReplyWords): string {
+  const meanings = { A: "solved", B: "planned", C: classes === "ABCD" ? "later" : "reference", D: "reference" } as const
+  return t("class.named", { letter, meaning: t(`class.${meanings[letter]}`) })
+}
+
+/** 第12号 for a bare figure; any other number stays as it is written. */
+export const numberText = (number: string, t: Say<"replies">): string =>
+  /^\d+$/.test(number) ? t("numbered", { number }) : number
+
+/** The number in a list of both kinds. Motions are numbered apart, so theirs says so: 议案第1号. */
+export const listedNumber = ({ kind, number }: Pick<HandledItem, "kind" | "number">, t: Say<"replies">): string =>
+  kind === "motion" && /^\d+$/.test(number) ? t("motionNumbered", { number }) : number
+
+export const itemText = ({ number, title }: Pick<HandledItem, "number" | "title">, t: Say<"replies">): string =>
+  `${numberText(number, t)} ${title}`.trim()
+
+/** The rating with its reason; "" while there is none. */
+export function ratingText({ attitude, result, ratingReason }: Rated, { t, locale }: ReplyWords): string {
+  if (result === null) return ""
+  const parts = attitude
+    ? [
+        t("rating.ofAttitude", { rating: t(`ratings.${attitude}`) }),
+        t("rating.ofResult", { rating: t(`ratings.${result}`) }),
+      ]
+    : [t(`ratings.${result}`)]
+  return clauses([...parts, ratingReason], locale)
+}
+
+export const replyTitle = ({ round }: Pick<Reply, "round">, isOpinion: boolean, t: Say<"replies">): string =>
+  isOpinion ? t("reply.opinion") : t("reply.nth", { round })
+
+export function promiseStateText(promise: ReplyPromise, today: string, t: Say<"replies">): string {
+  if (keptOn(promise)) return t(promise.reports.at(-1)?.result ? "promise.kept" : "promise.keptUnrated")
+  return t(promise.dueOn < today ? "promise.overdue" : "promise.open")
+}
+
+/** When a promise is due, with the day first named and the year into which it was carried. */
+export const promiseDueText = ({ dueOn, promisedBy, carriedTo }: ReplyPromise, { t, locale }: ReplyWords): string =>
+  clauses(
+    [
+      dueOn,
+      dueOn === promisedBy ? "" : t("promise.firstDay", { day: promisedBy }),
+      carriedTo ? t("promise.carriedTo", { year: String(carriedTo) }) : "",
+    ],
+    locale,
+  )
+
+/** A request in lines: what was asked, why, and what became of it. */
+export const requestLines = (request: HandlingRequest, t: Say<"replies">): string[] =>
+  [
+    `${request.askedOn} ${t(`request.${request.kind}`)} · ${t(`request.${request.decision}`)}`,
+    request.reason,
+    request.proposedUnit && t("request.proposes", { unit: request.proposedUnit }),
+    request.remark && t("request.remarked", { remark: request.remark }),
+  ].filter((line) => line !== "")

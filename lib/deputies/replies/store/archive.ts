@@ -1,0 +1,36 @@
+import type { ArchivePaper, NounArchive } from "@/lib/core/contracts/archive"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
+import { REPLYING } from "../queries/access"
+import { handlingsWhere } from "../queries/handlings"
+import { owesReply } from "../rules/state"
+import { itemText } from "../rules/words"
+import { printReply } from "./papers"
+
+/** The 答复函 of each of a session's items, and how many are still owed. */
+export const archivePart: NounArchive["archivePart"] = async ({ actor, event, now, locale }) => {
+  const handlings = await handlingsWhere(db(), { ...REPLYING, suggestion: { intake: { eventId: event.id } } })
+  const t = wordsFor(locale, "replies")
+  const [owed, ...more] = handlings.filter(owesReply)
+  const href = `/suggestions/handling?year=${handlings[0]?.item.year}`
+  if (handlings.length > 0 && !(await atDesk(actor)))
+    return { papers: [], missing: [{ sentence: t("archive.deskOnly"), href }] }
+  const papers = handlings.flatMap(({ item, replies }) =>
+    replies
+      .filter(({ text }) => text !== "")
+      .map(
+        ({ id, round, number, unitName, answeredOn }): ArchivePaper => ({
+          key: id,
+          kind: "suggestion",
+          title: t("archive.reply", { item: itemText(item, t), round }),
+          number,
+          author: unitName,
+          day: answeredOn,
+          file: () => printReply(actor, { reply: id, format: "pdf" }, { now }),
+        }),
+      ),
+  )
+  const missing = owed ? [{ sentence: t("archive.owed", { count: more.length + 1 }), href: `${href}&view=open` }] : []
+  return { papers, missing }
+}

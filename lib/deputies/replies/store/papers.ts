@@ -1,0 +1,73 @@
+import type { z } from "zod"
+import { recordHandOut, recordHandOutOnce } from "@/lib/core/audit/store"
+import type { ReportPaper } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import { openOffice } from "@/lib/core/events/store/office"
+import type { Actor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { letterFile } from "@/lib/session/letters/store/files"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { openTo } from "../queries/access"
+import { handlingsWhere } from "../queries/handlings"
+import { contextOf, type HandlingYear, yearAtDesk } from "../queries/pages"
+import { promisesInYear, yearFigures } from "../rules/figures"
+import type { ReplyWords } from "../rules/words"
+import type { letterAsk, yearPaperAsk } from "../schema/asks"
+import type { HandlingActor } from "../schema/handling"
+import { ledgerPaper, promisesPaper } from "../templates/ledgers"
+import { replyLetter } from "../templates/letter"
+import { reportPaper, reportSections } from "../templates/report"
+
+type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
+type YearPaperAsk = z.output<typeof yearPaperAsk>
+
+/** The 答复函 of a reply, always in Chinese, for whoever may open its part. Refusals: no_files, nothing_to_print. */
+export async function printReply(
+  actor: HandlingActor,
+  ask: z.output<typeof letterAsk>,
+  { now }: Pick<PrintMoment, "now">,
+): Printed {
+  if (actor.kind === "user" && !mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  const where = await openTo(actor)
+  const ofReply = { part: { not: "assisting" }, replies: { some: { id: ask.reply } } }
+  const [handling] = where ? await handlingsWhere(db(), { AND: [where, ofReply] }) : []
+  const reply = handling?.replies.find(({ id }) => id === ask.reply)
+  if (!handling || !reply?.text) return refuse({ code: "nothing_to_print" })
+  const words = { t: wordsFor(DEFAULT_LOCALE, "replies"), locale: DEFAULT_LOCALE, ...(await contextOf(now)) }
+  const paper = replyLetter(handling, reply, (await officeSettingsOf()).name, words)
+  const file = await letterFile(reply.id, ask.format, paper)
+  if (!file) return refuse({ code: "nothing_to_print" })
+  const subject = { kind: "document", id: reply.id, title: paper.title.join("") }
+  const handed = { action: "document.print", subject, people: [], version: null } as const
+  await (actor.kind === "delegate" ? recordHandOutOnce(actor, handed, now) : recordHandOut(actor, handed))
+  return accept(file)
+}
+
+function yearPaper(paper: YearPaperAsk["paper"], found: HandlingYear, office: string, words: ReplyWords): ReportPaper {
+  const { handlings, year, today } = found
+  const { t } = words
+  if (paper === "promises") return promisesPaper(promisesInYear(handlings, year, today), year, today, words)
+  const ofYear = handlings.filter(({ item }) => item.year === year)
+  if (paper === "ledger") return ledgerPaper(ofYear, year, today, words)
+  const subtitle = [office, t("paper.asOf", { day: today })].filter(Boolean).join(" · ")
+  return reportPaper(
+    t("paper.report", { year: String(year) }),
+    subtitle,
+    reportSections(yearFigures(handlings, year, today), words),
+  )
+}
+
+/** A year's ledger, its promises or its report, as PDF or workbook. Refusals: not_allowed, and those of `handOutReport`. */
+export async function printYearPaper(actor: Actor, { paper, year, format }: YearPaperAsk, when: PrintMoment): Printed {
+  const found = await yearAtDesk(actor, year, when.now)
+  if (!found) return refuse({ code: "not_allowed" })
+  const { name, zone } = await officeSettingsOf()
+  const words = { t: wordsFor(when.locale, "replies"), locale: when.locale, classes: found.classes }
+  const report = yearPaper(paper, found, name, words)
+  return handOutReport(actor, { id: await openOffice(), zone }, { report, format, people: [] }, when)
+}

@@ -1,0 +1,99 @@
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportPaper } from "@/lib/session/documents/schema/report"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { enumerated } from "@/lib/kernel/listed"
+import type { PromiseLine } from "../rules/figures"
+import { isReplying, ratingIn, stateOf } from "../rules/state"
+import { listedNumber, promiseDueText, promiseStateText, type ReplyWords, ratingText } from "../rules/words"
+import type { Handling } from "../schema/handling"
+
+const LEDGER_WIDTHS = [
+  ["number", 6],
+  ["title", 20],
+  ["firstSigner", 5],
+  ["units", 9],
+  ["assisting", 9],
+  ["handedOn", 6.5],
+  ["dueOn", 6.5],
+  ["answeredOn", 6.5],
+  ["replyClass", 3.5],
+  ["rating", 5],
+] as const
+
+/** 办理台账, in the columns that the import reads: the first reply with its deadline, and the latest class and rating. */
+export function ledgerPaper(
+  handlings: readonly Handling[],
+  year: number,
+  today: string,
+  { t }: ReplyWords,
+): ReportPaper {
+  const assisting = groupedBy(
+    handlings.filter(({ part, endedOn }) => part === "assisting" && endedOn === ""),
+    ({ item }) => item.id,
+  )
+  const rows = handlings.filter(isReplying).map((handling) => {
+    const { item, replies } = handling
+    const [first] = replies
+    const last = replies.at(-1)
+    const rating = last && ratingIn(last)
+    return [
+      listedNumber(item, t),
+      item.title,
+      item.signers[0]?.name ?? "",
+      handling.unitName,
+      enumerated((assisting.get(item.id) ?? []).map(({ unitName }) => unitName)),
+      handling.handedOn,
+      first?.dueOn ?? handling.dueOn,
+      first?.answeredOn ?? "",
+      last?.replyClass ?? "",
+      rating ? t(`ratings.${rating}`) : "",
+      t(`states.${stateOf(handling)}`),
+    ]
+  })
+  const columns = LEDGER_WIDTHS.map(([field, width]) => [t(`fields.${field}`), width] as const)
+  return {
+    title: t("paper.ledger", { year: String(year) }),
+    subtitle: t("paper.asOf", { day: today }),
+    landscape: true,
+    blocks: [reportTable("", [...columns, [t("state"), 6]], rows)],
+  }
+}
+
+/** 承诺事项台账. */
+export function promisesPaper(
+  lines: readonly PromiseLine[],
+  year: number,
+  today: string,
+  words: ReplyWords,
+): ReportPaper {
+  const { t } = words
+  const rows = lines.map(({ handling: { item, unitName }, promise }) => {
+    const report = promise.reports.at(-1)
+    return [
+      `${item.year} · ${listedNumber(item, t)}`,
+      item.title,
+      unitName,
+      promise.text,
+      promiseDueText(promise, words),
+      report ? `${report.reportedOn} ${report.text}` : "",
+      report ? ratingText(report, words) : "",
+      promiseStateText(promise, today, t),
+    ]
+  })
+  const columns = [
+    [t("fields.number"), 6],
+    [t("fields.title"), 13],
+    [t("unit"), 8],
+    [t("promise.text"), 16],
+    [t("promise.due"), 11],
+    [t("promise.latest"), 16],
+    [t("fields.rating"), 6],
+    [t("state"), 6],
+  ] as const
+  return {
+    title: t("paper.promises", { year: String(year) }),
+    subtitle: t("paper.asOf", { day: today }),
+    landscape: true,
+    blocks: [reportTable("", columns, rows)],
+  }
+}

@@ -1,0 +1,82 @@
+import { listed } from "@/lib/kernel/listed"
+import { titleLines } from "@/lib/session/letters/rules/paper"
+import type { LetterPaper } from "@/lib/session/letters/schema/paper"
+import { numberText, type ReplyWords } from "../rules/words"
+import type { Handling, Reply } from "../schema/handling"
+import { RATINGS } from "../schema/kinds"
+
+/** 2026年3月5日: an official paper writes no leading zeros. */
+const officialDay = (day: string, { t }: ReplyWords): string => {
+  const [year = "", month = "", date = ""] = day.split("-").map((part) => String(Number(part)))
+  return t("letter.day", { year, month, date })
+}
+
+const withFullStop = (text: string): string => (/[。！？.!?][”）]?$/u.test(text) ? text : `${text}。`)
+
+const HEADING = /^[一二三四五六七八九十]{1,3}、[^。；]{1,30}$/u
+const SUBHEADING = /^（[一二三四五六七八九十]{1,3}）[^。；]{1,24}$/u
+
+/** The form on which the first signer rates the reply. */
+function ratingForm({ item }: Handling, reply: Reply, { t }: ReplyWords): LetterPaper["tables"][number] {
+  const boxes = RATINGS.map((rating) => `□ ${t(`ratings.${rating}`)}`).join("\u3000\u3000")
+  return {
+    title: t("letter.form"),
+    landscape: false,
+    columns: [
+      { header: t("fields.number"), width: 1 },
+      { header: numberText(item.number, t), width: 3 },
+    ],
+    rows: [
+      [t("fields.title"), item.title],
+      [t("unit"), reply.unitName],
+      [t("fields.firstSigner"), item.signers[0]?.name ?? ""],
+      [t("rating.attitude"), boxes],
+      [t("rating.result"), boxes],
+      [t("rating.reason"), "\n".repeat(10)],
+    ],
+    foot: `${t("letter.signature")}${"\u3000".repeat(14)}${t("letter.date")}`,
+  }
+}
+
+/** 答复函 in the letter format of GB/T 9704, with its class at the top right. `words` are in the language of official papers. */
+export function replyLetter(handling: Handling, reply: Reply, office: string, words: ReplyWords): LetterPaper {
+  const { t, locale } = words
+  const { item } = handling
+  const { promise, replyClass, round } = reply
+  const kind = t(`kinds.${item.kind}`)
+  const deputies = item.signers.map(({ name }) => name)
+  const paragraphs = [
+    t("letter.opening", { count: deputies.length, title: item.title, round }),
+    ...reply.text.split("\n"),
+    ...(promise
+      ? t("letter.promise", { text: withFullStop(promise.text), day: officialDay(promise.promisedBy, words) }).split(
+          "\n",
+        )
+      : []),
+    t("letter.closing", { count: deputies.length }),
+  ]
+  const title = t("letter.title", { session: item.intakeTitle, number: numberText(item.number, t), kind, round })
+  return {
+    format: "letter",
+    issuer: reply.unitName,
+    addressees: t("letter.addressees", { names: listed(deputies, locale) }),
+    contact: [
+      t("letter.signedBy", { name: reply.signedBy }),
+      reply.contact && t("letter.contact", { contact: reply.contact }),
+    ]
+      .filter(Boolean)
+      .join("\u3000"),
+    copiesTo: office,
+    sealed: true,
+    number: [reply.number, replyClass && t("letter.class", { letter: replyClass })].filter(Boolean).join("\u3000"),
+    signedBy: reply.signedBy,
+    date: officialDay(reply.answeredOn, words),
+    title: titleLines(title),
+    body: paragraphs
+      .map((paragraph) => paragraph.trim())
+      .filter((text) => text !== "")
+      .map((text) => ({ text, level: HEADING.test(text) ? 1 : SUBHEADING.test(text) ? 2 : 0 })),
+    tables: [ratingForm(handling, reply, words)],
+    files: [],
+  }
+}

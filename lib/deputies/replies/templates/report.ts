@@ -1,0 +1,132 @@
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBars, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
+import type { YearFigures } from "../rules/figures"
+import { stateOf } from "../rules/state"
+import { classText, listedNumber, type ReplyWords } from "../rules/words"
+
+/** The units with most items that the chart shows. The table has them all. */
+const UNITS_CHARTED = 15
+const UNIT_COLUMNS = ["handed", "answered", "inTime", "overdue", "satisfied", "again"] as const
+
+/** A part of the report. The page and the paper both show these, so that their figures cannot differ. */
+export type ReportSection = {
+  readonly title: string
+  readonly text: string
+  readonly charts: readonly ReportBars[]
+  readonly tables: readonly ReportTable[]
+}
+
+const percent = (part: number, whole: number): string =>
+  whole === 0 ? "—" : `${Math.round((1000 * part) / whole) / 10}%`
+
+const chart = (title: string, bars: readonly (readonly [label: string, count: number])[]): ReportBars => ({
+  kind: "bars",
+  title,
+  bars: bars.map(([label, count]) => ({ label, count })),
+})
+
+function overview({ items, byUnit, bySubject }: YearFigures, { t }: ReplyWords): ReportSection {
+  const counts = { ...items, suggestions: items.all - items.motions, units: byUnit.length }
+  return {
+    title: t("report.overview"),
+    text: t("report.overviewText", counts),
+    charts: [
+      chart(
+        t("report.bySubject"),
+        bySubject.map(({ key, count }) => [key || t("report.noSubject"), count]),
+      ),
+      chart(
+        byUnit.length > UNITS_CHARTED ? t("report.byTopUnits", { count: UNITS_CHARTED }) : t("report.byUnit"),
+        byUnit.slice(0, UNITS_CHARTED).map(({ unit, handed }) => [unit, handed]),
+      ),
+    ],
+    tables: [],
+  }
+}
+
+function results({ items, replies, byClass, byRating }: YearFigures, words: ReplyWords): ReportSection {
+  const { t } = words
+  const rates = {
+    itemRate: percent(items.answered, items.all),
+    timeRate: percent(replies.inTime, replies.answered),
+    satisfiedRate: percent(replies.satisfied, replies.rated),
+  }
+  return {
+    title: t("report.results"),
+    text: t("report.resultsText", { ...replies, ...rates, items: items.answered }),
+    charts: [
+      chart(
+        t("report.byClass"),
+        byClass.map(({ key, count }) => [key ? classText(key, words) : t("report.noClass"), count]),
+      ),
+      chart(
+        t("report.byRating"),
+        byRating.map(({ key, count }) => [t(key ? `ratings.${key}` : "rating.none"), count]),
+      ),
+    ].filter(({ bars }) => bars.length > 0),
+    tables: [],
+  }
+}
+
+export function reportSections(figures: YearFigures, words: ReplyWords): ReportSection[] {
+  const { t } = words
+  const { keyItems, overdue, promises, byUnit } = figures
+  const head = [
+    [t("fields.number"), 4],
+    [t("fields.title"), 18],
+    [t("unit"), 9],
+  ] as const
+  const section = (title: string, text: string, table?: ReportTable): ReportSection => ({
+    title,
+    text,
+    charts: [],
+    tables: table && table.rows.length > 0 ? [table] : [],
+  })
+  return [
+    overview(figures, words),
+    results(figures, words),
+    section(
+      t("report.key"),
+      t("report.keyText", { count: new Set(keyItems.map(({ item }) => item.id)).size }),
+      reportTable(
+        "",
+        [...head, [t("key.leader"), 5], [t("state"), 6]],
+        keyItems.map((handling) => {
+          const { item, unitName } = handling
+          return [listedNumber(item, t), item.title, unitName, item.key?.name ?? "", t(`states.${stateOf(handling)}`)]
+        }),
+      ),
+    ),
+    section(t("report.promises"), t("report.promisesText", promises)),
+    section(
+      t("report.overdue"),
+      t("report.overdueText", { count: overdue.length }),
+      reportTable(
+        "",
+        [...head, [t("fields.dueOn"), 6]],
+        overdue.map(({ item, unitName, dueOn }) => [listedNumber(item, t), item.title, unitName, dueOn]),
+      ),
+    ),
+    section(
+      t("report.units"),
+      t("report.method"),
+      reportTable(
+        "",
+        [[t("unit"), 14], ...UNIT_COLUMNS.map((column) => [t(`report.columns.${column}`), 5] as const)],
+        byUnit.map((unit) => [unit.unit, ...UNIT_COLUMNS.map((column) => unit[column])]),
+      ),
+    ),
+  ]
+}
+
+/** 建议办理情况报告. */
+export const reportPaper = (title: string, subtitle: string, sections: readonly ReportSection[]): ReportPaper => ({
+  title,
+  subtitle,
+  blocks: sections.flatMap((section) => [
+    { kind: "heading" as const, text: section.title },
+    { kind: "text" as const, text: section.text },
+    ...section.charts,
+    ...section.tables,
+  ]),
+})

@@ -1,0 +1,71 @@
+import { outOfOffice, suspendedAt } from "@/lib/day/attendance/rules/mandates"
+import { officeDay } from "@/lib/core/directory/queries/today"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Tx } from "@/lib/platform/db"
+import { countedAt, countMotion } from "../rules/signers"
+import type { Intake, ListedDeputy } from "../schema/intake"
+import type { Item, MotionCount } from "../schema/item"
+
+type Row = Omit<ListedDeputy, "inOffice"> & { inOffice: boolean; placeId: string | null }
+
+/** The deputies on a session's list. Whoever has left the congress in the directory is out of office here too. */
+const ofSession = (tx: Tx, eventId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
+  SELECT person.id AS "personId", person.name, person.unit, coalesce(delegation.name, '') AS delegation, place.id AS "placeId",
+    NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AND coalesce((
+      SELECT bool_or("untilDay" IS NULL OR "untilDay" >= ${day}) FROM "BodyMember"
+      WHERE "personId" = person.id AND "bodyId" = e."bodyId"), true) AS "inOffice"
+  FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" JOIN "Person" person ON person.id = place."personId"
+  LEFT JOIN "Group" delegation ON delegation.id = place."groupId"
+  WHERE e.id = ${eventId} AND place.category = 'DEPUTY' AND place."standsForId" IS NULL
+    AND (${only}::text[] IS NULL OR person.id = ANY(${only}::text[]))
+  ORDER BY delegation.position, place."listNumber", place.id`
+
+/** The members of a body, each once. Their place in its latest event tells of a mandate that was ended there. */
+const ofBody = (tx: Tx, bodyId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
+  SELECT person.id AS "personId", person.name, person.unit, (array_agg(delegation ORDER BY "fromDay" DESC))[1] AS delegation,
+    bool_or("fromDay" <= ${day} AND ("untilDay" IS NULL OR "untilDay" >= ${day}))
+      AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AS "inOffice",
+    (SELECT place.id FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
+      WHERE place."personId" = person.id AND e."bodyId" = ${bodyId} ORDER BY e."startsOn" DESC LIMIT 1) AS "placeId"
+  FROM "BodyMember" member JOIN "Person" person ON person.id = member."personId"
+  WHERE member."bodyId" = ${bodyId} AND member.category = 'DEPUTY'
+    AND (${only}::text[] IS NULL OR person.id = ANY(${only}::text[]))
+  GROUP BY person.id ORDER BY min(member.id)`
+
+/** The deputies of an intake as of an instant, or `only` those persons among them. Null when it has no list. Callers check the right. */
+export async function deputiesOf(
+  tx: Tx,
+  { eventId, bodyId }: Intake,
+  at: Date,
+  only: readonly string[] | null = null,
+): Promise<ListedDeputy[] | null> {
+  const day = await officeDay(at, tx)
+  const rows = eventId ? await ofSession(tx, eventId, day, only) : bodyId && (await ofBody(tx, bodyId, day, only))
+  if (!rows) return null
+  const placeIds = rows.map(({ placeId }) => placeId).filter((id) => id !== null)
+  const changes = await tx.mandateChange.findMany({ where: { participationId: { in: placeIds } } })
+  const barred = new Set([...outOfOffice(changes, at), ...suspendedAt(changes, at)])
+  return rows.map(({ placeId, ...deputy }) => ({
+    ...deputy,
+    inOffice: deputy.inOffice && !(placeId && barred.has(placeId)),
+  }))
+}
+
+export const personIdsOf = (items: readonly Pick<Item, "signers">[]): string[] =>
+  items.flatMap(({ signers }) => signers.map(({ personId }) => personId).filter((id) => id !== null))
+
+export const idsInOffice = (deputies: readonly ListedDeputy[] | null): Set<string> | null =>
+  deputies && new Set(deputies.filter(({ inOffice }) => inOffice).map(({ personId }) => personId))
+
+/** The counts of those of these items that are motions and still to be decided, by their ids. */
+export async function motionCounts(tx: Tx, items: readonly Item[], now: Date): Promise<Map<string, MotionCount>> {
+  const open = items.filter(({ kind, state }) => kind === "motion" && state !== "handedOver" && state !== "withdrawn")
+  const counts = new Map<string, MotionCount>()
+  for (const motions of groupedBy(open, ({ intake }) => intake.id).values()) {
+    const intake = motions[0]?.intake
+    if (!intake || intake.kind === "ledger") continue
+    const inOffice = idsInOffice(await deputiesOf(tx, intake, countedAt(intake, now), personIdsOf(motions)))
+    for (const motion of motions) counts.set(motion.id, countMotion(motion, inOffice, now))
+  }
+  return counts
+}

@@ -1,0 +1,164 @@
+import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { db, type Tx } from "@/lib/platform/db"
+import { mayRunDesk } from "../policy"
+import { deputyLabel } from "../rules/names"
+import { coSignersOf, leadOf } from "../rules/signers"
+import type { DeskView } from "../schema/asks"
+import type { Intake } from "../schema/intake"
+import type { Signer } from "../schema/item"
+import { deputiesOf, motionCounts } from "./deputies"
+import { atDesk, deskUserIds, suggestionSettingsOf } from "./desk"
+import { AT_DESK, titleHas } from "./filters"
+import { earlierTexts, intakeOf, NEWEST_INTAKES, readItems } from "./items"
+
+/** A session's items fit on one page, so that one press hands all of them over. */
+const PAGE = 200
+
+const allIntakes = async (): Promise<Intake[]> =>
+  (await db().suggestionIntake.findMany({ orderBy: NEWEST_INTAKES })).map(intakeOf)
+
+/** The one that is asked for, or else the newest that is no ledger. */
+const chosenIntake = (intakes: readonly Intake[], id: string): Intake | undefined =>
+  intakes.find((intake) => intake.id === id) ?? intakes.find(({ kind }) => kind !== "ledger") ?? intakes[0]
+
+/** The names of the units that the desk can choose: those that the directory keeps, and those of the people whom the actor sees. */
+export async function unitNames(tx: Tx, actor: Actor): Promise<string[]> {
+  const kept = await tx.unit.findMany({ select: { name: true }, orderBy: { id: "asc" } })
+  const where = { unit: { not: "" }, AND: await joinablePersons(tx, actor) }
+  const typed = await tx.person.groupBy({ by: ["unit"], where, orderBy: { unit: "asc" } })
+  return [...new Set([...kept.map(({ name }) => name), ...typed.map(({ unit }) => unit)])]
+}
+
+/** What the forms of the desk offer. */
+async function deskChoices(actor: Actor, now: Date) {
+  const { zone } = await officeSettingsOf()
+  const { subjects } = await suggestionSettingsOf()
+  return {
+    zone,
+    today: dayOf(now, zone),
+    subjects,
+    units: await unitNames(db(), actor),
+    supervisors: await supervisorsFor(actor),
+    userId: actorId(actor),
+  }
+}
+export type DeskChoices = Awaited<ReturnType<typeof deskChoices>>
+
+/** The sessions and bodies from which an intake can take its deputies. `value` is the `source` of the form. */
+export async function intakeSources(actor: Actor): Promise<{ value: string; name: string; year: number | null }[]> {
+  if (!mayRunDesk(actor)) return []
+  const events = await db().event.findMany({
+    where: { AND: [visibleEvents(actor), { kind: "event", archivedAt: null }] },
+    orderBy: { startsOn: "desc" },
+    take: 40,
+  })
+  const bodies = (await bodiesOf(actor)).filter(({ kind }) => kind !== "staff")
+  return [
+    ...events.map(({ id, title, startsOn }) => ({
+      value: `event:${id}`,
+      name: title,
+      year: Number(startsOn.slice(0, 4)),
+    })),
+    ...bodies.map(({ id, name, term }) => ({ value: `body:${id}`, name: `${name} ${term}`.trim(), year: null })),
+  ]
+}
+
+/** The list of one intake. Null for those who do not work at the desk; without `list` while there is no intake. */
+export async function deskPage(actor: Actor, view: DeskView, now: Date) {
+  if (!(await atDesk(actor))) return null
+  const intakes = await allIntakes()
+  const intake = chosenIntake(intakes, view.intake)
+  const choices = await deskChoices(actor, now)
+  if (!intake) return { intakes, choices, list: null }
+  const ofIntake = { intakeId: intake.id, ...AT_DESK }
+  const groups = await db().suggestion.groupBy({ by: ["state"], where: ofIntake, _count: true })
+  const { q, state } = view
+  const found: Prisma.SuggestionWhereInput[] = [
+    titleHas(q),
+    { number: q },
+    { subject: q },
+    { signers: { some: { name: q } } },
+  ]
+  const where = { AND: [ofIntake, state ? { state } : {}, q ? { OR: found } : {}] }
+  const total = await db().suggestion.count({ where })
+  const pages = Math.max(1, Math.ceil(total / PAGE))
+  const page = Math.min(view.page, pages)
+  const rows = await readItems(db(), where, { skip: (page - 1) * PAGE, take: PAGE })
+  const motions = await readItems(db(), {
+    intakeId: intake.id,
+    kind: "motion",
+    state: { in: ["handedIn", "accepted"] },
+  })
+  const mains = await db().suggestion.findMany({
+    where: { id: { in: rows.map(({ mergedIntoId }) => mergedIntoId).filter((id) => id !== null) } },
+    select: { id: true, number: true },
+  })
+  const list = {
+    intake,
+    rows,
+    total,
+    page,
+    pages,
+    motions,
+    byState: new Map(groups.map((group) => [group.state, group._count])),
+    counts: await motionCounts(db(), [...motions, ...rows], now),
+    numbers: new Map(mains.map(({ id, number }) => [id, number])),
+  }
+  return { intakes, choices, list }
+}
+export type DeskList = NonNullable<NonNullable<Awaited<ReturnType<typeof deskPage>>>["list"]>
+
+/** One item at the desk; null when there is none, or the actor may not see it. */
+export async function deskItem(actor: Actor, itemId: string, now: Date) {
+  const [item] = (await atDesk(actor)) ? await readItems(db(), { id: itemId, ...AT_DESK }) : []
+  if (!item) return null
+  const mainId = item.mergedIntoId ?? item.id
+  return {
+    item,
+    choices: await deskChoices(actor, now),
+    count: (await motionCounts(db(), [item], now)).get(item.id),
+    earlier: await earlierTexts(db(), item),
+    mergedWith: await readItems(db(), { id: { not: item.id }, OR: [{ id: mainId }, { mergedIntoId: mainId }] }),
+  }
+}
+export type DeskItem = NonNullable<Awaited<ReturnType<typeof deskItem>>>
+
+/** What the form for staff begins with. Without `itemId` it is for a new item of `intakeId`. */
+export async function deskForm(actor: Actor, { itemId, intakeId }: { itemId?: string; intakeId?: string }, now: Date) {
+  if (!(await atDesk(actor))) return null
+  const [item] = itemId ? await readItems(db(), { id: itemId, ...AT_DESK }) : []
+  const intake = itemId ? item?.intake : chosenIntake(await allIntakes(), intakeId ?? "")
+  if (!intake) return null
+  const deputies = (await deputiesOf(db(), intake, now)) ?? []
+  const labelOf = ({ personId, name }: Signer): string => {
+    const deputy = deputies.find((listed) => listed.personId === personId)
+    return deputy ? deputyLabel(deputy, deputies) : name
+  }
+  const lead = item && leadOf(item)
+  const onPaper = item ? coSignersOf(item).filter((signer) => signer.onPaper && signer.answer === "signed") : []
+  return {
+    item,
+    intake,
+    lead: lead ? labelOf(lead) : "",
+    signers: onPaper.map(labelOf),
+    deputies: deputies.filter(({ inOffice }) => inOffice).map((deputy) => deputyLabel(deputy, deputies)),
+    longestText: (await suggestionSettingsOf()).longestText,
+    zone: (await officeSettingsOf()).zone,
+  }
+}
+
+/** The office's rules, and who could work at the desk. Null for those who do not. */
+export async function deskSettings(actor: Actor) {
+  if (!(await atDesk(actor))) return null
+  const userIds = await deskUserIds()
+  const staff = (await keeperChoices(actor, null)).map(({ id, name }) => ({ id, name, ticked: userIds.includes(id) }))
+  return { settings: await suggestionSettingsOf(), staff }
+}

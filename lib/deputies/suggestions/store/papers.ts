@@ -1,0 +1,38 @@
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { openOffice } from "@/lib/core/events/store/office"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { motionCounts, personIdsOf } from "../queries/deputies"
+import { atDesk } from "../queries/desk"
+import { ACCEPTED, AT_DESK, HANDED_IN } from "../queries/filters"
+import { intakeOf, readItems } from "../queries/items"
+import { cataloguePaper, reportPaper, sheetsPaper } from "../rules/papers"
+import { signedBy } from "../rules/signers"
+import type { SuggestionPaperAsk } from "../schema/asks"
+
+/** The committee's report, the catalogue or the sheets, read at this moment. Refusals: not_allowed, nothing_to_print. */
+export async function printSuggestionPaper(
+  actor: Actor,
+  { paper, intake: intakeId, item: itemId, format }: SuggestionPaperAsk,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  if (!(await atDesk(actor))) return refuse({ code: "not_allowed" })
+  const isOne = paper === "sheets" && itemId !== ""
+  const ofIntake = { intakeId, ...(paper === "report" ? HANDED_IN : ACCEPTED) }
+  const items = await readItems(db(), isOne ? { id: itemId, ...AT_DESK } : ofIntake)
+  const empty = paper === "report" && (await db().suggestionIntake.findUnique({ where: { id: intakeId } }))
+  const intake = items[0]?.intake ?? (empty && intakeOf(empty))
+  if (!intake) return refuse({ code: "nothing_to_print" })
+  const { zone } = await officeSettingsOf()
+  const words = { ...when, zone, t: wordsFor(when.locale, "suggestions") }
+  const report =
+    paper === "report"
+      ? reportPaper(intake, items, await motionCounts(db(), items, when.now), words)
+      : (paper === "catalogue" ? cataloguePaper : sheetsPaper)(intake, items, words)
+  const people = [...new Set(personIdsOf(items.map((item) => ({ signers: signedBy(item) }))))]
+  return handOutReport(actor, { id: await openOffice(), zone }, { report, people, format }, when)
+}

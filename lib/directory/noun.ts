@@ -1,7 +1,0 @@
-import type { Noun } from "@/lib/nouns/schema"
-import { directoryTables } from "./tables"
-
-export const directory = {
-  name: "directory",
-  tables: directoryTables,
-} satisfies Noun

@@ -1,7 +1,0 @@
-import { dayOf } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/office/queries/settings"
-import { db, type Tx } from "@/lib/platform/db"
-
-/** The ISO day in the office's zone. */
-export const officeDay = async (now: Date, tx: Tx = db()): Promise<string> =>
-  dayOf(now, (await officeSettingsOf(tx)).zone)

@@ -1,4 +1,0 @@
-import type { Job } from "@/lib/nouns/schema"
-import { ringLateShifts } from "./keep"
-
-export const jobs: readonly Job[] = [{ name: "late_shifts", everySeconds: 60, run: ringLateShifts }]

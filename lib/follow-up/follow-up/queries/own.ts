@@ -1,0 +1,89 @@
+import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { DelegateActor } from "@/lib/kernel/actor"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { byUrgency, linesOf } from "../rules/figures"
+import { type LinkParty, STILL_OPEN } from "../schema/item"
+import { itemsWhere } from "./items"
+import { lastReports } from "./ledger"
+
+/** Whom a link stands for: a unit, or a person with each unit whose liaison they are. */
+export type Holder = {
+  readonly id: string
+  readonly name: string
+  readonly personId: string | null
+  readonly unitIds: readonly string[]
+}
+
+const holderWith = async (link: Omit<Holder, "unitIds">, where: Prisma.UnitWhereInput): Promise<Holder> => ({
+  ...link,
+  unitIds: (await db().unit.findMany({ where, select: { id: true } })).map(({ id }) => id),
+})
+
+export const holderOfLink = ({ id, name, personId }: OpenedLink): Promise<Holder> =>
+  holderWith({ id, name, personId }, personId ? { liaisonId: personId } : { name })
+
+/** Reminders carry the personal link of the office's container. The link of an event opens nothing here. */
+export async function holderOfDelegate({ participationId: id, eventId, name }: DelegateActor): Promise<Holder | null> {
+  const place = eventId === OFFICE_ID ? await db().participation.findUnique({ where: { id } }) : null
+  return place && holderWith({ id, name, personId: place.personId }, { liaisonId: place.personId })
+}
+
+/** The holder as the party of one item. */
+export async function partyIn({ unitIds, ...holder }: Holder, itemId: string): Promise<LinkParty> {
+  const item = await db().followUpItem.findUnique({
+    where: { id: itemId },
+    select: { unitId: true, helpers: { where: { untilOn: null }, select: { unitId: true } } },
+  })
+  const concerned = [item, ...(item?.helpers ?? [])].map((part) => part?.unitId)
+  return { ...holder, kind: "link", unitId: concerned.find((id) => id && unitIds.includes(id)) ?? null }
+}
+
+function concerning({ personId, unitIds }: Holder): Prisma.FollowUpItemWhereInput {
+  const unitId = { in: [...unitIds] }
+  const helping = { untilOn: null, OR: [{ unitId }, ...(personId ? [{ personId }] : [])] }
+  return {
+    OR: [
+      { unitId },
+      { helpers: { some: helping } },
+      ...(personId ? [{ ownerId: personId }, { askerId: personId }] : []),
+    ],
+  }
+}
+
+const OPEN = { state: { in: [...STILL_OPEN] } }
+
+/** How many items of a holder are open; null when they have never had one. */
+export async function ownCount(holder: Holder): Promise<number | null> {
+  const states = await db().followUpItem.groupBy({ by: ["state"], where: concerning(holder), _count: true })
+  const open = states.filter(({ state }) => STILL_OPEN.some((each) => each === state))
+  return states.length === 0 ? null : open.reduce((sum, { _count }) => sum + _count, 0)
+}
+
+/** So many items that have ended, and so many circulars, are listed. */
+const LISTED = 12
+
+/** The holder's items with their latest news, and the circulars that have gone out. */
+export async function ownItems(holder: Holder, now: Date) {
+  const { zone, ownDays } = await officeSettingsOf()
+  const today = dayOf(now, zone)
+  const open = await itemsWhere(db(), { ...OPEN, ...concerning(holder) })
+  const ended = await itemsWhere(
+    db(),
+    { NOT: OPEN, ...concerning(holder) },
+    { orderBy: { endedOn: "desc" }, take: LISTED },
+  )
+  const ids = [...open, ...ended].map(({ id }) => id)
+  const issued = { where: { issuedAt: { not: null } }, orderBy: { month: "desc" }, take: LISTED } as const
+  return {
+    today,
+    open: byUrgency(linesOf(open, today, ownDays), today),
+    ended: linesOf(ended, today, ownDays),
+    reports: await lastReports(db(), ids, ""),
+    circulars:
+      ids.length > 0 ? await db().followUpCircular.findMany({ ...issued, select: { month: true, title: true } }) : [],
+  }
+}

@@ -1,0 +1,118 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { monthsAfter } from "@/lib/kernel/when/period"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayKeepFollowUp, mayRunFollowUp } from "../policy"
+import { monthText } from "../rules/words"
+import type { Circular, circularAsk, circularRevisionAsk, oneCircularAsk } from "../schema/views"
+import { type Books, openBooks } from "./books"
+import { tellPersons } from "./tell"
+
+type Seen = z.output<typeof circularRevisionAsk>
+
+const subjectOf = ({ month, title }: Pick<Circular, "month" | "title">) => ({ kind: "circular", id: month, title })
+
+/** Begins the circular of a month, as of its last day or else of today. One that exists stays. Refusals: not_allowed, circular_month_ahead. */
+export const draftCircular = (actor: Actor, { month }: z.output<typeof oneCircularAsk>, now: Date) =>
+  inTransaction<Outcome<{ month: string }>>(async (tx) => {
+    if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
+    const { today } = await openBooks(tx, actor, now)
+    if (month > today) return refuse({ code: "circular_month_ahead", input: "month" })
+    if (await tx.followUpCircular.findUnique({ where: { month } })) return accept({ month })
+    const t = wordsFor(DEFAULT_LOCALE, "followUp")
+    const lastDay = dayAfter(monthsAfter(`${month}-01`, 1), -1)
+    const name = { month: monthText(month, DEFAULT_LOCALE, "numeric") }
+    const circular = await tx.followUpCircular.create({
+      data: {
+        month,
+        day: today.startsWith(month) ? today : lastDay,
+        title: t("circular.usual.title", name),
+        addressee: t("circular.usual.addressee"),
+        opening: t("circular.usual.opening", name),
+        remarks: "",
+        demands: t("circular.usual.demands"),
+      },
+    })
+    await writeAudit(tx, actor, { action: "follow_up.circular_save", subject: subjectOf(circular) })
+    return accept({ month })
+  })
+
+/** Refusals: not_allowed, no_such_circular, changed_meanwhile, and those of `work`. */
+const onCircular = (
+  action: string,
+  { actor, may, now }: { actor: Actor; may: (actor: Actor) => boolean; now: Date },
+  { month, revision }: Seen,
+  work: (books: Books, circular: Circular) => Promise<Outcome<unknown>>,
+) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    if (!may(actor)) return refuse({ code: "not_allowed" })
+    const books = await openBooks(tx, actor, now)
+    const circular = await tx.followUpCircular.findUnique({ where: { month } })
+    if (!circular) return refuse({ code: "no_such_circular" })
+    if (circular.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    await tx.followUpCircular.update({ where: { month }, data: { revision: { increment: 1 } } })
+    const done = await work(books, circular)
+    if (!done.ok) return done
+    await writeAudit(tx, actor, { action, subject: subjectOf(circular) })
+    return accept(null)
+  })
+
+/** Changes the words and the day of a circular that has not gone out. Refusals: circular_issued, circular_day_outside. */
+export const saveCircular = (actor: Actor, ask: z.output<typeof circularAsk>, now: Date) =>
+  onCircular(
+    "follow_up.circular_save",
+    { actor, may: mayKeepFollowUp, now },
+    ask,
+    async ({ tx, today }, { issuedAt }) => {
+      const { month, revision: _, ...data } = ask
+      if (issuedAt) return refuse({ code: "circular_issued" })
+      if (!data.day.startsWith(month) || data.day > today) return refuse({ code: "circular_day_outside", input: "day" })
+      return accept(await tx.followUpCircular.update({ where: { month }, data }))
+    },
+  )
+
+/** Tells the liaisons of the units that a circular is about. */
+async function tellUnits(books: Books, { title, day }: Circular, what: "circular" | "circularBack"): Promise<void> {
+  const inYear = { knownOn: { lte: day }, OR: [{ endedOn: null }, { endedOn: { gte: day.slice(0, 4) } }] }
+  const units = await books.tx.unit.findMany({ where: { followUpItems: { some: inYear } } })
+  const liaisons = units.map(({ liaisonId }) => liaisonId).filter((id) => id !== null)
+  await tellPersons(
+    books,
+    liaisons.map((to) => ({ to, line: ({ t }) => t(`mail.${what}`, { title }) })),
+  )
+}
+
+/** 印发: the circular gets its number, and the ledger up to its day no longer changes. Refuses circular_issued. */
+export const issueCircular = (actor: Actor, ask: Seen, now: Date) =>
+  onCircular("follow_up.circular_issue", { actor, may: mayRunFollowUp, now }, ask, async (books, circular) => {
+    const { month } = circular
+    if (circular.issuedAt) return refuse({ code: "circular_issued" })
+    const inYear = { month: { startsWith: month.slice(0, 4) } }
+    const { _max } = await books.tx.followUpCircular.aggregate({ where: inYear, _max: { number: true } })
+    const data = { number: circular.number ?? (_max.number ?? 0) + 1, issuedAt: now, issuedBy: actor.name }
+    await books.tx.followUpCircular.update({ where: { month }, data })
+    return accept(await tellUnits(books, circular, "circular"))
+  })
+
+/** Takes a circular back to correct it. It keeps its number. */
+export const recallCircular = (actor: Actor, ask: Seen, now: Date) =>
+  onCircular("follow_up.circular_recall", { actor, may: mayRunFollowUp, now }, ask, async (books, circular) => {
+    if (!circular.issuedAt) return refuse({ code: "changed_meanwhile" })
+    await books.tx.followUpCircular.update({ where: { month: ask.month }, data: { issuedAt: null, issuedBy: "" } })
+    return accept(await tellUnits(books, circular, "circularBack"))
+  })
+
+/** Deletes a circular that has not gone out. Refuses circular_issued. */
+export const deleteCircular = (actor: Actor, ask: Seen, now: Date) =>
+  onCircular(
+    "follow_up.circular_delete",
+    { actor, may: mayKeepFollowUp, now },
+    ask,
+    async ({ tx }, { month, issuedAt }) =>
+      issuedAt ? refuse({ code: "circular_issued" }) : accept(await tx.followUpCircular.delete({ where: { month } })),
+  )

@@ -1,0 +1,119 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inParts } from "@/lib/core/people/store/in-parts"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { type LedgerFile, plannedLedger } from "../queries/import"
+import type { PlannedItem } from "../rules/import/plan"
+import { standingOf } from "../rules/standing"
+import type { Step, StepKind } from "../schema/item"
+import { type Books, latest, openBooks } from "./books"
+import { unitNamed } from "./parts"
+
+type NewStep = Step & Prisma.FollowUpStepCreateManyInput
+
+/** The history that a row of a ledger tells of. Nobody is told of it. */
+function stepsOf({ now, today, openFrom }: Books, itemId: string, unitId: string, row: PlannedItem): NewStep[] {
+  const t = wordsFor(DEFAULT_LOCALE, "followUp")
+  const { handedOn, doneOn, endedOn, state, texts } = row
+  const steps: NewStep[] = []
+  const add = (kind: StepKind, day: string, more: Partial<NewStep> = {}): void => {
+    const owner = { ownerId: row.ownerId, ownerName: row.ownerId ? "" : texts.owner }
+    const step = { ...owner, itemId, unitId, kind, day, due: null, firstDue: null, position: steps.length, at: now }
+    steps.push({
+      ...step,
+      knownOn: latest(day, openFrom),
+      byName: t("import.by"),
+      announced: true,
+      imported: true,
+      ...more,
+    })
+  }
+  const remarks = [row.keptSupervisor && t("import.supervisor", { name: row.keptSupervisor }), texts.remark]
+  add("open", handedOn, {
+    due: row.firstDue,
+    counting: row.counting ?? undefined,
+    text: remarks.filter(Boolean).join("\n"),
+  })
+  if (state !== "assigned") add("accept", handedOn)
+  if (row.due !== row.firstDue)
+    add("extend", handedOn, { due: row.due, text: t("import.extended"), approver: t("import.by") })
+  if (doneOn) add("done", doneOn, { text: texts.progress })
+  else if (texts.progress !== "" && state !== "assigned") add("progress", endedOn ?? today, { text: texts.progress })
+  if (endedOn && state === "closed") add("close", endedOn, { byUserId: row.supervisorId })
+  if (endedOn && state === "withdrawn") add("withdraw", endedOn)
+  return steps
+}
+
+/** Writes items with their histories. One whose number is written as the product writes it keeps that, if it is free. */
+async function writeImported(books: Books, planned: readonly PlannedItem[]): Promise<void> {
+  const { tx, now, openFrom } = books
+  const unitIds = new Map<string, string>()
+  for (const name of new Set(planned.flatMap(({ units }) => units))) unitIds.set(name, await unitNamed(books, name))
+  const taken = new Set<string>()
+  const highest = new Map<number, number>()
+  const take = (year: number, number: number) => {
+    taken.add(`${year} ${number}`)
+    highest.set(year, Math.max(number, highest.get(year) ?? 0))
+    return { year, number }
+  }
+  for (const { year, number } of await tx.followUpItem.findMany({ select: { year: true, number: true } }))
+    take(year, number)
+  const kept = planned.map(({ texts }) => {
+    const [, year, number] = /^督\D(20\d\d)\D(\d{1,6})号$/.exec(texts.number)?.map(Number) ?? []
+    return year && number && !taken.has(`${year} ${number}`) ? take(year, number) : null
+  })
+  const written = planned.map((row, at) => {
+    const { texts, handedOn, supervisorId, askerId } = row
+    const id = newId()
+    const year = Number(handedOn.slice(0, 4))
+    const [unitId = "", ...helping] = row.units.map((name) => unitIds.get(name))
+    const steps = stepsOf(books, id, unitId, row)
+    const knownOn = latest(handedOn, openFrom)
+    const item: Prisma.FollowUpItemCreateManyInput = {
+      ...standingOf(steps),
+      ...(kept[at] ?? take(year, (highest.get(year) ?? 0) + 1)),
+      id,
+      ledgerNumber: kept[at] ? "" : texts.number,
+      title: texts.title,
+      demand: texts.demand,
+      sourceKind: row.sourceKind,
+      sourceText: texts.source || (row.sourceKind === "other" ? texts.kind : ""),
+      askerId,
+      askerName: askerId ? "" : texts.asker,
+      supervisorId,
+      closedById: row.state === "closed" ? supervisorId : null,
+      handedOn,
+      knownOn,
+      createdAt: now,
+      changedAt: now,
+    }
+    return { item, steps, helpers: helping.map((helper) => ({ itemId: id, unitId: helper, fromOn: knownOn })) }
+  })
+  for (const data of inParts(written.map(({ item }) => item))) await tx.followUpItem.createMany({ data })
+  for (const data of inParts(written.flatMap(({ steps }) => steps))) await tx.followUpStep.createMany({ data })
+  for (const data of inParts(written.flatMap(({ helpers }) => helpers))) await tx.followUpHelper.createMany({ data })
+}
+
+export type LedgerImported = Readonly<Record<"created" | "unchanged" | "errors", number>>
+
+/** Imports what the preview showed. Refusals: as `plannedLedger`, import_changed_meanwhile, nothing_to_import. */
+export const importLedger = (actor: UserActor, ask: LedgerFile & { digest: string }, now: Date) =>
+  inTransaction<Outcome<LedgerImported>>(async (tx) => {
+    const books = await openBooks(tx, actor, now)
+    const planned = await plannedLedger(tx, actor, ask, now)
+    if (!planned.ok) return planned
+    const { rows, items, digest } = planned.value
+    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (items.length === 0) return refuse({ code: "nothing_to_import" })
+    await writeImported(books, items)
+    const count = (status: string): number => rows.filter((row) => row.status === status).length
+    const done = { created: items.length, unchanged: count("unchanged"), errors: count("error") }
+    const subject = { kind: "file", id: digest, title: ask.file.name }
+    await writeAudit(tx, actor, { action: "follow_up.import", subject, after: done })
+    return accept(done)
+  })

@@ -1,0 +1,96 @@
+import type { z } from "zod"
+import { personFor } from "@/lib/core/directory/queries/person"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import { isVisit } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { mayKeepFollowUp } from "../policy"
+import { itemFor } from "../queries/items"
+import { hasPartIn } from "../rules/doers"
+import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
+import type { ItemDraft, itemAsk, MoveAsk, typedItemAsk } from "../schema/asks"
+import { type Item, type Party, SUPERVISOR_MOVES, type WholeItem } from "../schema/item"
+import { actorOf, type Books, openBooks } from "./books"
+import { openItemIn } from "./open-item"
+import { stepIn } from "./step"
+import { remindOfItems } from "./tell"
+
+type TypedItem = z.output<typeof typedItemAsk>
+
+/** Whether the actor may see all of these persons. */
+export async function seesPersons(tx: Tx, actor: Actor, ids: readonly (string | null | undefined)[]): Promise<boolean> {
+  for (const id of new Set(ids)) if (id && !(await personFor(actor, id, tx))) return false
+  return true
+}
+
+/** Tells those whom a write to an item concerns. */
+async function announced<T extends Item>(books: Books, written: Outcome<T>): Promise<Outcome<T>> {
+  if (written.ok) await remindOfItems(books, { id: written.value.id })
+  return written
+}
+
+/** `openItemIn` for those who may. The unit is told at once. Refusals: not_allowed, no_such_person, and as that. */
+export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Date): Promise<Outcome<Item>> {
+  if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
+  const persons = [draft.askerId, draft.ownerId, ...(draft.helpers ?? []).map(({ personId }) => personId)]
+  if (!(await seesPersons(tx, actor, persons))) return refuse({ code: "no_such_person" })
+  return announced(await openBooks(tx, actor, now), await openItemIn(tx, actor, draft, now))
+}
+
+/**
+ * `stepIn` for those who may. Only the office names another approver, or enters what others have reported for an earlier day.
+ * Refusals: no_such_item,
+ * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
+ */
+async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> {
+  const books = await openBooks(tx, party, now)
+  const found = await itemFor(party, ask.itemId, tx)
+  if (!found) return refuse({ code: "no_such_item" })
+  const { item, who } = found
+  if (item.steps.some(({ id }) => id === ask.stepId)) return accept(item)
+  if (!mayMove(party, who, item, ask.kind))
+    return refuse(
+      ask.kind === "close" ? { code: "item_supervisor_closes", name: item.supervisor } : { code: "not_allowed" },
+    )
+  if (isMadeElsewhere(item, ask.kind)) return refuse({ code: "item_answered_elsewhere" })
+  const decides = SUPERVISOR_MOVES.some((kind) => kind === ask.kind)
+  if (decides && ask.seen !== undefined && ask.seen !== item.steps.length) return refuse({ code: "changed_meanwhile" })
+  if (ask.ownerId !== item.ownerId && !(await seesPersons(tx, actorOf(party), [ask.ownerId])))
+    return refuse({ code: "no_such_person" })
+  const isOwnWork = hasPartIn(who, item)
+  const byLink = { helperId: helpersThatAre(who, item)[0]?.id ?? null, day: undefined, approver: "" }
+  const entered =
+    party.kind === "link" ? { ...ask, ...byLink } : decides || isOwnWork ? { ...ask, day: undefined } : ask
+  return announced(books, await stepIn(tx, party, item.id, entered, now))
+}
+
+type Source = Pick<ItemDraft, "sourceId" | "sourcePath" | "sourceText">
+
+/** The visit or the meeting that was chosen as the source. Refusals: no_such_event, no_such_meeting. */
+async function sourceOf(
+  tx: Tx,
+  actor: Actor,
+  { visitId, meetingId, sourceText }: Partial<TypedItem>,
+): Promise<Outcome<Source>> {
+  if (visitId) {
+    const { event } = (await eventFor(actor, visitId, tx)) ?? {}
+    if (!event || !isVisit(event)) return refuse({ code: "no_such_event" })
+    return accept({ sourceId: visitId, sourcePath: `/visits/${visitId}`, sourceText: sourceText || event.title })
+  }
+  if (!meetingId) return accept({})
+  const meeting = await tx.meeting.findFirst({ where: { id: meetingId, event: visibleEvents(actor) } })
+  if (!meeting) return refuse({ code: "no_such_meeting" })
+  return accept({ sourceId: meetingId, sourcePath: `/meetings/${meetingId}`, sourceText: sourceText || meeting.title })
+}
+
+export const openItem = (actor: Actor, ask: z.output<typeof itemAsk> & Partial<TypedItem>, now: Date) =>
+  inTransaction<Outcome<Item>>(async (tx) => {
+    if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
+    const source = await sourceOf(tx, actor, ask)
+    return source.ok ? openItemAs(tx, actor, { ...ask, ...source.value }, now) : source
+  })
+
+export const moveItem = (party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> =>
+  inTransaction((tx) => stepAs(tx, party, ask, now))

@@ -1,0 +1,126 @@
+import { z } from "zod"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
+import { eventSettings, OFFICE_ID } from "@/lib/core/events/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { NO_GUEST } from "@/lib/core/people/queries/joinable"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { placesInOffice } from "@/lib/core/directory/store/office-list"
+import { wholeItemsWhere } from "../queries/items"
+import { lampOf } from "../rules/lamp"
+import { type Audience, hearersOf, remindersOf } from "../rules/reminders"
+import { dayText, lampText, lastReport, numberText, stepText, type Wording } from "../rules/words"
+import type { WholeItem } from "../schema/item"
+import type { Books } from "./books"
+
+/** One line of a message to a person. */
+export type Notice = { readonly to: string; readonly line: (words: Wording) => string }
+
+const marks = z.record(z.string(), z.number())
+/** Characters of a reason or a result in a message. */
+const QUOTED = 200
+
+/** Puts one message for each person into the outbox, with the link to their own page. */
+export async function tellPersons({ tx, now, today }: Books, notices: readonly Notice[]): Promise<void> {
+  const byPerson = groupedBy(notices, ({ to }) => to)
+  if (byPerson.size === 0) return
+  const where = { id: { in: [...byPerson.keys()] }, death: null, AND: NO_GUEST }
+  const people = await tx.person.findMany({ where, select: { id: true } })
+  const places = await placesInOffice(
+    tx,
+    people.map(({ id }) => id),
+  )
+  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
+  if (!office) throw new Error("The office's container is missing.")
+  const byPlace = new Map([...places].map(([personId, place]) => [place, byPerson.get(personId) ?? []]))
+  const words = (locale: Locale, place: string) => {
+    const t = wordsFor(locale, "followUp")
+    const lines = [...new Set(byPlace.get(place)?.map(({ line }) => line({ t, locale, today })))]
+    return { title: t("mail.title"), body: t("mail.body"), lines }
+  }
+  const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "followUp")("word") }
+  await tellPeople(tx, head, { key: `follow-up:${newId()}`, to: [...byPlace.keys()], words }, now)
+}
+
+/** A line about an item: what is new, and what its deadline is. */
+export const noticeAbout = (item: WholeItem, to: string, news: (words: Wording) => readonly string[]): Notice => ({
+  to,
+  line: (words) =>
+    [
+      `${numberText(item, words.t)} ${item.title}`,
+      ...news(words),
+      item.endedOn === null && words.t("mail.due", { day: dayText(item.due, words) }),
+    ]
+      .filter(Boolean)
+      .join(" · "),
+})
+
+/** Returns who is told about each of these items. */
+export async function audiencesOf({ tx }: Books, items: readonly WholeItem[]): Promise<(item: WholeItem) => Audience> {
+  const unitIds = items.flatMap(({ unitId, helpers }) => [unitId, ...helpers.flatMap((helper) => helper.unitId ?? [])])
+  const units = await tx.unit.findMany({ where: { id: { in: [...new Set(unitIds)] } } })
+  const users = await tx.user.findMany({ where: { disabledAt: null }, select: { id: true, personId: true } })
+  const personOf = new Map<string | null, string | null>([
+    ...units.map(({ id, liaisonId }) => [id, liaisonId] as const),
+    ...users.map(({ id, personId }) => [id, personId] as const),
+  ])
+  const known = (...ids: (string | null | undefined)[]): string[] => [...new Set(ids.flatMap((id) => id ?? []))]
+  return (item) => ({
+    doers: known(item.ownerGone ? null : item.ownerId, personOf.get(item.unitId)),
+    helpers: known(
+      ...item.helpers
+        .filter(({ answeredOn }) => !answeredOn)
+        .map(({ personId, unitId }) => personId ?? personOf.get(unitId)),
+    ),
+    supervisor: known(personOf.get(item.supervisorId)),
+    asker: known(item.askerId),
+  })
+}
+
+/** Tells of the steps that nobody has heard of yet, and sends the reminders that are due. Lamps wait until the quiet hours are over. */
+export async function remindOfItems(books: Books, where: Prisma.FollowUpItemWhereInput): Promise<void> {
+  const { tx, now, today, ownDays, zone } = books
+  const items = await wholeItemsWhere(tx, where)
+  if (items.length === 0) return
+  const fresh = await tx.followUpStep.updateManyAndReturn({
+    where: { announced: false, itemId: { in: items.map(({ id }) => id) } },
+    data: { announced: true },
+    select: { id: true },
+  })
+  const isFresh = new Set(fresh.map(({ id }) => id))
+  const toldOf = new Map(
+    (await tx.followUpItem.findMany({ where, select: { id: true, told: true } })).map((row) => [row.id, row.told]),
+  )
+  const audienceOf = await audiencesOf(books, items)
+  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
+  const isQuiet = quietMinutesLeft((office?.event.settings ?? eventSettings.parse({})).limits, zone, now) > 0
+  const notices: Notice[] = []
+  for (const item of items) {
+    const audience = audienceOf(item)
+    for (const [at, step] of item.steps.entries()) {
+      const quoted = (step.kind === "close" ? lastReport(item.steps) : step)?.text.slice(0, QUOTED) ?? ""
+      const news = (words: Wording) => [stepText(step, item.steps.slice(0, at), words), quoted]
+      if (isFresh.has(step.id))
+        notices.push(...hearersOf(step, item, audience).map((to) => noticeAbout(item, to, news)))
+    }
+    const lamp = isQuiet ? null : lampOf(item, today, ownDays)
+    const toldAt = marks.parse(toldOf.get(item.id) ?? {})
+    const reminders = remindersOf(item, lamp, audience, toldAt, now)
+    for (const { to, why, mark } of reminders) {
+      toldAt[mark] = now.getTime()
+      const news = ({ t }: Wording) =>
+        why === "lamp" && lamp
+          ? [t(`colours.${lamp.colour}`), lampText(lamp, t), item.unit]
+          : [t("mail.helping", { unit: item.unit })]
+      notices.push(noticeAbout(item, to, news))
+    }
+    if (reminders.length > 0)
+      await tx.followUpItem.update({ where: { id: item.id }, data: { told: toldAt }, select: { id: true } })
+  }
+  await tellPersons(books, notices)
+}

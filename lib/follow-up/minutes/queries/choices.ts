@@ -1,0 +1,35 @@
+import { deadAmong } from "@/lib/core/directory/queries/deaths"
+import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
+import type { Actor } from "@/lib/kernel/actor"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
+import type { CountStep } from "@/lib/core/office/schema/period"
+import { db } from "@/lib/platform/db"
+import type { Answering, MinutesDesk } from "./minutes"
+
+/** So many units are proposed. Any other can be typed. */
+const UNITS = 500
+
+/** `steps`: how its date was counted, if it was given as a period. */
+export type ShownDecision = Answering & { readonly steps: readonly CountStep[] }
+
+/** What the forms of the decisions offer, and what shows a decision with its counting. Callers check permissions. */
+export async function decisionChoices(actor: Actor, { speakers, day }: MinutesDesk) {
+  const [supervisors, units, dead, { ownDays }] = await Promise.all([
+    supervisorsFor(actor),
+    db().unit.findMany({ select: { name: true }, orderBy: { name: "asc" }, take: UNITS }),
+    deadAmong(speakers.map(({ id }) => id)),
+    officeSettingsOf(),
+  ])
+  const shown = (decision: Answering): ShownDecision => {
+    const period = readPeriod(decision.dueWords)
+    const counted = period && countPeriod(day, period, ownDays)
+    return { ...decision, steps: counted?.due === decision.due ? counted.steps : [] }
+  }
+  return {
+    supervisors,
+    shown,
+    units: units.map(({ name }) => name),
+    people: speakers.filter(({ id }) => !dead.has(id)).map(({ name }) => name),
+  }
+}

@@ -1,0 +1,147 @@
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { SUPERVISOR_ROLES } from "@/lib/follow-up/follow-up/policy"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { anyPaper } from "@/lib/session/letters/schema/paper"
+import { db, type Tx } from "@/lib/platform/db"
+import { mayReadMinutes } from "../policy"
+import { saysTheSame } from "../rules/paper"
+import { itemOfVote } from "../rules/start"
+import { type DecisionGap, HEAD_FIELDS, type MinutesStage, minutesHead } from "../schema/minutes"
+import { blockList } from "../schema/text"
+import { filledIn, meetingInPlan } from "./meeting"
+
+const DECISION = {
+  owner: { select: { death: { select: { day: true } } } },
+  supervisor: { select: { disabledAt: true, role: true } },
+} as const satisfies Prisma.MinutesDecisionInclude
+
+/** Who answers for a decision. An owner who has died, or a supervisor whose account is closed, counts as missing until it is issued. */
+function answeringOf(row: Prisma.MinutesDecisionGetPayload<{ include: typeof DECISION }>) {
+  const { id, blockId, unit, ownerId, ownerName, supervisorId, supervisorName, due, dueWords, itemId } = row
+  const canSupervise =
+    row.supervisor?.disabledAt === null && SUPERVISOR_ROLES.some((role) => role === row.supervisor?.role)
+  const given: [DecisionGap, unknown][] = [
+    ["owner", ownerName && !row.owner?.death],
+    ["unit", unit || !ownerName],
+    ["supervisor", canSupervise],
+    ["due", due],
+  ]
+  const gaps = given.filter(([, isThere]) => !isThere && itemId === null).map(([gap]) => gap)
+  return {
+    id,
+    blockId,
+    unit,
+    ownerId,
+    owner: ownerName,
+    supervisorId,
+    supervisor: supervisorName,
+    due,
+    dueWords,
+    itemId,
+    gaps,
+  }
+}
+export type Answering = ReturnType<typeof answeringOf>
+
+const NOBODY: Omit<Answering, "blockId"> = {
+  id: "",
+  unit: "",
+  ownerId: null,
+  owner: "",
+  supervisorId: null,
+  supervisor: "",
+  due: "",
+  dueWords: "",
+  itemId: null,
+  gaps: ["owner", "supervisor", "due"],
+}
+
+type Staged = { submitted: boolean; letter: { signedAt: Date | null; noticeId: string | null } | null }
+
+export function stageOf(minutes: Staged | null): MinutesStage {
+  if (!minutes) return "none"
+  if (minutes.letter?.signedAt) return minutes.letter.noticeId ? "issued" : "signed"
+  return minutes.submitted ? "submitted" : "draft"
+}
+
+/** The minutes of a meeting as they stand, or as they would begin. Null when the event has no such meeting. Callers check permissions. */
+export async function minutesDesk(tx: Tx, access: EventAccess, meetingId: string, now: Date) {
+  const inPlan = await meetingInPlan(tx, access.event, meetingId)
+  if (!inPlan) return null
+  const filled = await filledIn(tx, inPlan, now)
+  const row = await tx.minutes.findUnique({ where: { meetingId }, include: { letter: true, corrects: true } })
+  const stored = await tx.minutesPart.findMany({
+    where: { minutes: { meetingId } },
+    omit: { taken: true },
+    include: { decisions: { include: DECISION } },
+    orderBy: [{ position: "asc" }, { id: "asc" }],
+  })
+  const own = minutesHead.parse(row?.head ?? {})
+  const usual = minutesHead.parse({ ...filled.head, opening: filled.head.opening.slice(0, 2000), mark: "会议纪要" })
+  const head = minutesHead.parse(Object.fromEntries(HEAD_FIELDS.map((field) => [field, own[field] || usual[field]])))
+  const parts = stored.filter(({ removed }) => !removed)
+  const votesOf = (part?: (typeof parts)[number]): string[] =>
+    filled.votes.filter(({ title }) => itemOfVote(title, parts) === part).map(({ text }) => text)
+  let count = 0
+  const items = parts.map((part) => {
+    const blocks = blockList.parse(part.blocks)
+    const answering = part.decisions.map(answeringOf)
+    const decisions = blocks
+      .filter(({ kind }) => kind === "decision")
+      .map(({ id: blockId, text }) => {
+        count += 1
+        return {
+          ...(answering.find((known) => known.blockId === blockId) ?? { ...NOBODY, blockId }),
+          text,
+          number: count,
+        }
+      })
+    return {
+      id: part.id,
+      title: part.title,
+      revision: part.revision,
+      blocks,
+      answering,
+      decisions,
+      votes: votesOf(part),
+    }
+  })
+  const written = { head, items, votes: votesOf(), corrects: row?.corrects?.number ?? "" }
+  const paper = row?.letter?.paper ? anyPaper.open(row.letter.paper) : null
+  const stage = stageOf(row)
+  return {
+    ...access,
+    ...inPlan,
+    row,
+    stage,
+    written,
+    /** The fields of the head that were typed, and what the others are filled with. */
+    own,
+    usual,
+    isCheckedIn: filled.isCheckedIn,
+    /** What was signed. */
+    paper,
+    /** The register or a vote has changed since the signature. */
+    isStale: stage === "signed" && paper !== null && !saysTheSame(paper, written),
+    removed: stored.filter(({ removed }) => removed).map(({ id, title }) => ({ id, title })),
+    /** Items of the agenda that the minutes have never had. */
+    newAgenda: inPlan.meeting.agenda
+      .map(({ title }) => title)
+      .filter((title) => stored.every((part) => part.agendaTitle !== title && part.title !== title)),
+  }
+}
+export type MinutesDesk = NonNullable<Awaited<ReturnType<typeof minutesDesk>>>
+
+/** The event of a meeting, if the actor may read its minutes. */
+export async function minutesAccess(actor: Actor, meetingId: string, tx: Tx = db()): Promise<EventAccess | null> {
+  const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: { eventId: true } })
+  const access = meeting && (await eventFor(actor, meeting.eventId, tx))
+  return access && mayReadMinutes(actor, access.membership) ? access : null
+}
+
+/** `minutesDesk` for a user. Null when they may not read it. */
+export async function minutesFor(actor: Actor, meetingId: string, now: Date): Promise<MinutesDesk | null> {
+  const access = await minutesAccess(actor, meetingId)
+  return access && minutesDesk(db(), access, meetingId, now)
+}

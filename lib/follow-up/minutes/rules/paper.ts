@@ -1,0 +1,109 @@
+import { chineseNumber } from "@/lib/kernel/chinese-number"
+import { clauses, enumerated } from "@/lib/kernel/listed"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { titleLines } from "@/lib/session/letters/rules/paper"
+import type { LetterPaper, MinutesPaper } from "@/lib/session/letters/schema/paper"
+import { type MinutesHead, NAME_LISTS, type NameList } from "../schema/minutes"
+import type { Block } from "../schema/text"
+
+// Official papers are written in Chinese, whatever the user's language.
+
+/** An ISO day as 2027年1月13日. */
+export function writtenDay(day: string): string {
+  const [year, month, date] = day.split("-").map(Number)
+  return `${year}年${month}月${date}日`
+}
+
+const LIST_LABELS: Readonly<Record<NameList, string>> = {
+  present: "出席",
+  leave: "请假",
+  absent: "缺席",
+  observers: "列席",
+}
+
+type Answering = Readonly<Record<"blockId" | "unit" | "owner" | "supervisor" | "due", string>>
+type WrittenItem = {
+  readonly title: string
+  readonly blocks: readonly Block[]
+  readonly decisions: readonly (Answering & { readonly number: number })[]
+  readonly votes: readonly string[]
+}
+/** `corrects`: the number of the minutes that these replace, or "". `votes`: those that belong to no item. */
+export type WrittenMinutes = {
+  readonly head: MinutesHead
+  readonly items: readonly WrittenItem[]
+  readonly votes: readonly string[]
+  readonly corrects: string
+}
+
+function decisionText(
+  text: string,
+  { number, unit, owner, supervisor, due }: WrittenItem["decisions"][number],
+): string {
+  const who = clauses(
+    [
+      unit && `责任单位：${unit}`,
+      owner && `责任人：${owner}`,
+      supervisor && `督办人：${supervisor}`,
+      due && `完成时限：${writtenDay(due)}`,
+    ],
+    "zh-CN",
+  )
+  const sentence = /[。！？.!?][”’）]?$/.test(text) ? text : `${text.replace(/[；，;,]$/, "")}。`
+  return `议定事项${number}：${sentence}${who && `${who}。`}`
+}
+
+const plainLine = (text: string) => ({ level: 0, text })
+
+/** The text of minutes, paragraph by paragraph. `whole`: with what is for the record alone. */
+export function minutesBody({ head, items, votes, corrects }: WrittenMinutes, whole = false): MinutesPaper["body"] {
+  const last = votes.length > 0 ? [{ title: "表决和选举", blocks: [], decisions: [], votes }] : []
+  const ofItem = (item: WrittenItem, at: number) => [
+    { level: 1, text: `${chineseNumber(at + 1)}、${item.title}` },
+    ...item.blocks
+      .filter(({ kind }) => whole || kind !== "note")
+      .map((block) => {
+        const decision = item.decisions.find(({ blockId }) => blockId === block.id)
+        const text = block.text.replace(/[\t\n\r]+/g, " ").trim()
+        return plainLine(decision ? decisionText(text, decision) : text)
+      }),
+    ...item.votes.map(plainLine),
+  ]
+  return [
+    ...(corrects ? [plainLine(`本纪要更正${corrects}，以本件为准。`)] : []),
+    ...head.opening.split("\n").flatMap((text) => (text.trim() ? plainLine(text.trim()) : [])),
+    ...[...items, ...last].flatMap(ofItem),
+  ]
+}
+
+export const nameLists = (head: MinutesHead): MinutesPaper["lists"] =>
+  NAME_LISTS.filter((list) => head[list]).map((list) => ({
+    label: LIST_LABELS[list],
+    text: enumerated(head[list].split("\n").flatMap((line) => line.trim() || [])),
+  }))
+
+export const minutesPaper = (
+  minutes: WrittenMinutes,
+  signature: Pick<MinutesPaper, "number" | "signedBy" | "date">,
+): MinutesPaper => ({
+  format: "minutes",
+  ...pick(minutes.head, ["mark", "issuer", "copiesTo"]),
+  ...signature,
+  title: titleLines(minutes.head.title),
+  body: minutesBody(minutes),
+  lists: nameLists(minutes.head),
+  addressees: "",
+  contact: "",
+  sealed: false,
+  tables: [],
+  files: [],
+})
+
+/** Whether a signed paper still says what the minutes say. */
+export const saysTheSame = (paper: LetterPaper, minutes: WrittenMinutes): boolean =>
+  isSame(paper, minutesPaper(minutes, pick(paper, ["number", "signedBy", "date"])))
+
+/** The number of the minutes that a paper says it corrects, or "". */
+export const correctedBy = ({ body }: LetterPaper): string =>
+  /^本纪要更正(.+)，以本件为准。$/.exec(body[0]?.text ?? "")?.[1] ?? ""

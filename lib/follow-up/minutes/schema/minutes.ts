@@ -1,0 +1,82 @@
+import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
+import { blockId } from "./text"
+
+const line = (most: number) => z.string().trim().max(most).default("")
+
+export const NAME_LISTS = ["present", "leave", "absent", "observers"] as const
+export type NameList = (typeof NAME_LISTS)[number]
+export const LONGEST = {
+  mark: 24,
+  issuer: 40,
+  series: 12,
+  title: 120,
+  opening: 2000,
+  copiesTo: 200,
+  list: 8000,
+  item: 200,
+} as const
+
+/** What stands on minutes beside their items. An empty field is filled from the plan and the register. As it is stored: only add to it, with defaults. */
+export const minutesHead = z.object({
+  /** The red head, such as 主任会议纪要. */
+  mark: line(LONGEST.mark),
+  issuer: line(LONGEST.issuer),
+  series: line(LONGEST.series),
+  title: line(LONGEST.title),
+  opening: line(LONGEST.opening),
+  present: line(LONGEST.list),
+  leave: line(LONGEST.list),
+  absent: line(LONGEST.list),
+  observers: line(LONGEST.list),
+  copiesTo: line(LONGEST.copiesTo),
+})
+export type MinutesHead = z.output<typeof minutesHead>
+export const HEAD_FIELDS = minutesHead.keyof().options
+
+export type MinutesStage = "none" | "draft" | "submitted" | "signed" | "issued"
+export type DecisionGap = "owner" | "unit" | "supervisor" | "due"
+
+export const minutesPath = (meetingId: string): string => `/meetings/${meetingId}/minutes`
+
+export const minutesAsk = z.object({ meetingId: idInput })
+const ofItem = minutesAsk.extend({ partId: idInput })
+const itemTitle = z.string().trim().min(1).max(LONGEST.item)
+
+/** `shown`: a fingerprint of each field as the form showed it. Only what differs from that is written. */
+export const headAsk = minutesAsk.extend({
+  head: minutesHead,
+  shown: z.array(z.string().max(20)).max(HEAD_FIELDS.length),
+})
+export const outlineAsk = z.discriminatedUnion("edit", [
+  minutesAsk.extend({ edit: z.literal("add"), title: itemTitle }),
+  minutesAsk.extend({ edit: z.literal("takeAgenda") }),
+  ofItem.extend({ edit: z.literal("rename"), title: itemTitle }),
+  ofItem.extend({ edit: z.enum(["raise", "remove", "bringBack"]) }),
+])
+export const restoreAsk = ofItem.extend({ number: z.int32().min(1) })
+/** `due`: a day, or words such as 15个工作日, counted from the day of the meeting. Any field may stay empty for the time being. */
+export const decisionAsk = ofItem.extend({
+  blockId,
+  owner: line(100),
+  unit: line(100),
+  supervisorId: line(64),
+  due: line(60),
+})
+
+/** `revision`: that of the text which the user has read. */
+export const issueAsk = minutesAsk.extend({ revision: z.int32() })
+export const signAsk = issueAsk.extend({ serial: z.int().min(1).max(99_999).optional() })
+export const stepAsk = z.discriminatedUnion("step", [
+  minutesAsk.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
+  minutesAsk.extend({ step: z.literal("submit"), signerId: idInput }),
+  minutesAsk.extend({ step: z.literal("return"), note: z.string().trim().min(1).max(500) }),
+])
+
+/** `record`: all that was written, also what is not on the minutes. */
+export const minutesFileAsk = minutesAsk.extend({ file: z.enum(["pdf", "docx", "record", "corrected"]).default("pdf") })
+export const bulletinFileAsk = z.object({
+  eventId: idInput,
+  bulletinId: idInput,
+  file: z.enum(["pdf", "docx"]).default("pdf"),
+})

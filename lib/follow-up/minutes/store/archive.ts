@@ -1,0 +1,85 @@
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { dayOf } from "@/lib/kernel/zoned"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import type { ArchiveAsk, ArchiveGap, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { stageOf } from "../queries/minutes"
+import { bulletinTitle } from "../rules/bulletin"
+import { minutesPath } from "../schema/minutes"
+import { printBulletin, printMinutes } from "./files"
+
+/** Issued minutes, the records of meetings and confirmed bulletins. A meeting that can decide should have a record. */
+export async function archivePart({ actor, event, now, locale }: ArchiveAsk): Promise<ArchivePart> {
+  const t = wordsFor(locale, "minutes")
+  const eventId = event.id
+  const letter = { select: { number: true, signedAt: true, noticeId: true } }
+  const meetings = await db().meeting.findMany({
+    where: { eventId, cancelledAt: null },
+    select: {
+      id: true,
+      title: true,
+      kind: true,
+      startsAt: true,
+      record: { select: { submitted: true, letter, corrects: letter } },
+    },
+    orderBy: [{ startsAt: "asc" }, { id: "asc" }],
+  })
+  const papers: ArchivePaper[] = []
+  const missing: ArchiveGap[] = []
+  for (const { id: meetingId, title, kind, startsAt, record } of meetings) {
+    const href = minutesPath(meetingId)
+    const decides = startsAt !== null && (isSmallMeeting(event) || kindRules(kind).quorum !== "none")
+    const isIssued = stageOf(record) === "issued"
+    if (decides && !isIssued)
+      missing.push({ href, sentence: t(record ? "archive.notIssued" : "archive.none", { title }) })
+    if (!record) continue
+    const print = (file: "pdf" | "record" | "corrected") => () =>
+      printMinutes(actor, { meetingId, file }, { now, locale })
+    const day = startsAt ? dayOf(startsAt, event.zone) : undefined
+    papers.push({
+      key: `record:${meetingId}`,
+      kind: kind === "DELEGATION" ? "groupRecord" : "minutes",
+      title: `${title}记录`,
+      day,
+      file: print("record"),
+    })
+    for (const [issued, file] of [
+      [record.corrects, "corrected"],
+      [isIssued ? record.letter : null, "pdf"],
+    ] as const) {
+      if (!issued?.signedAt) continue
+      const { number, signedAt } = issued
+      papers.push({
+        key: `minutes:${number}`,
+        kind: "minutes",
+        title: `${title}纪要`,
+        number,
+        day: dayOf(signedAt, event.zone),
+        file: print(file),
+      })
+    }
+  }
+  for (const bulletin of await db().bulletin.findMany({
+    where: { eventId },
+    omit: { text: true },
+    orderBy: [{ number: "asc" }, { id: "asc" }],
+  })) {
+    const { id: bulletinId, day, number, state, delegation } = bulletin
+    const title = bulletinTitle(bulletin)
+    const file = () => printBulletin(actor, { eventId, bulletinId, file: "pdf" })
+    if (state === "confirmed")
+      papers.push({
+        key: `bulletin:${bulletinId}`,
+        kind: "bulletin",
+        title,
+        number: `第${number}期`,
+        author: delegation,
+        day,
+        file,
+      })
+    else
+      missing.push({ sentence: t("archive.unconfirmed", { title }), href: `/events/${eventId}/bulletins?day=${day}` })
+  }
+  return { papers, missing }
+}

@@ -1,0 +1,128 @@
+import type { z } from "zod"
+import { CAN_SUPERVISE } from "@/lib/follow-up/follow-up/queries/items"
+import { readDue } from "@/lib/follow-up/follow-up/rules/deadline"
+import { isSamePerson } from "@/lib/follow-up/follow-up/rules/doers"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { openItemIn } from "@/lib/follow-up/follow-up/store/open-item"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { dayOf } from "@/lib/kernel/zoned"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { personsNamed } from "@/lib/core/people/queries/joinable"
+import { type decisionAsk, minutesPath } from "../schema/minutes"
+import { changeMinutes, type InMinutes } from "./open"
+
+type Ask = z.output<typeof decisionAsk>
+
+/**
+ * The person whom a name means: of the event's list, or else of the directory. Among namesakes the unit decides. Null: somebody who
+ * is in neither, or whom the unit does not tell apart. Refusals: decision_owner_unclear, item_person_dead.
+ */
+async function ownerNamed(
+  { tx, ground, names }: InMinutes,
+  actor: Actor,
+  { owner, unit }: Ask,
+): Promise<Outcome<{ id: string; name: string; unit: string } | null>> {
+  const listed = ground.plan.participants
+    .filter(({ id, name }) => names.get(id) === owner || name === owner)
+    .map((person) => ({ ...pick(person, ["name", "unit"]), id: person.personId }))
+  const ofUnit = <Person extends { unit: string }>(people: Person[]) =>
+    people.filter((person) => unit && person.unit === unit)
+  const known =
+    ofUnit(listed).length > 0 || (listed.length === 1 && !unit) ? [] : await personsNamed(tx, actor, [owner])
+  const [person, namesake] = [ofUnit(listed), ofUnit(known), listed, known].find(({ length }) => length > 0) ?? []
+  if (!person) return accept(null)
+  if (namesake) return unit ? accept(null) : refuse({ code: "decision_owner_unclear", input: "unit", name: owner })
+  if ((await tx.death.count({ where: { personId: person.id } })) > 0)
+    return refuse({ code: "item_person_dead", input: "owner", name: owner })
+  return accept(person)
+}
+
+/**
+ * Says who answers for a decision, and by when. Its paragraph may still be on its way. Refusals: decision_issued, decision_due_early,
+ * item_no_supervisor, item_supervisor_does, and those of `ownerNamed` and `readDue`.
+ */
+export const answerForDecision = (actor: Actor, ask: Ask, now: Date) =>
+  changeMinutes(actor, ask.meetingId, now, async (desk) => {
+    const { tx, written, day, audit } = desk
+    const { partId, blockId } = ask
+    if (written.items.every(({ id }) => id !== partId)) return refuse({ code: "no_such_minutes" })
+    const where = { partId_blockId: { partId, blockId } }
+    const known = await tx.minutesDecision.findUnique({ where })
+    if (known?.itemId) return refuse({ code: "decision_issued" })
+    const owner = await ownerNamed(desk, actor, ask)
+    if (!owner.ok) return owner
+    const ownerId = owner.value?.id ?? null
+    const ownerName = owner.value?.name ?? ask.owner
+    const supervisor = await tx.user.findFirst({ where: { id: ask.supervisorId, ...CAN_SUPERVISE } })
+    if (ask.supervisorId && !supervisor) return refuse({ code: "item_no_supervisor", input: "supervisorId" })
+    if (
+      supervisor &&
+      isSamePerson(
+        { personId: supervisor.personId, name: supervisor.displayName },
+        { personId: ownerId, name: ownerName },
+      )
+    )
+      return refuse({ code: "item_supervisor_does", input: "supervisorId", name: supervisor.displayName })
+    const read = ask.due
+      ? readDue(ask.due, { saidOn: day, ownDays: (await officeSettingsOf(tx)).ownDays }, "due")
+      : accept({ due: "" })
+    if (!read.ok) return read
+    const { due } = read.value
+    if (due && due < day) return refuse({ code: "decision_due_early", input: "due", day })
+    const data = {
+      ownerId,
+      ownerName,
+      unit: ask.unit || (owner.value?.unit ?? "").slice(0, ITEM_LIMITS.name),
+      supervisorId: supervisor?.id ?? null,
+      supervisorName: supervisor?.displayName ?? "",
+      due,
+      dueWords: ask.due,
+    }
+    if (known && isSame({ ...known, ...data }, known)) return accept(false)
+    await tx.minutesDecision.upsert({ where, create: { ...data, partId, blockId }, update: data })
+    await audit("decision", { after: { owner: ownerName, unit: data.unit, dueAt: due } })
+    return accept(true)
+  })
+
+const cut = (text: string, most: number): string =>
+  text.length <= most ? text : `${text.slice(0, most - 1).replace(/\p{Cs}$/u, "")}…`
+
+/** Opens a follow-up item for each decision that has none. Refusals: those of `openItemIn`. */
+export async function handOverDecisions(
+  { tx, written, meeting, ground, day, event }: InMinutes,
+  actor: Actor,
+  number: string,
+  now: Date,
+): Promise<Outcome<null>> {
+  const { participants } = ground.plan
+  const chairs = resolveScope(meeting.scopes, participants, ["CHAIR"])
+  const [chair, coChair] = participants.filter(({ id }) => chairs.has(id))
+  for (const decision of written.items.flatMap(({ decisions }) => decisions).filter(({ itemId }) => itemId === null)) {
+    const { id, text, unit, ownerId, owner, supervisorId, due } = decision
+    const draft = {
+      title: cut(text.trim(), ITEM_LIMITS.title),
+      demand: text.length > ITEM_LIMITS.title ? cut(text, ITEM_LIMITS.text) : "",
+      sourceKind: "decision",
+      sourceId: id,
+      sourceText: cut(`${written.head.title.replaceAll("\n", "")}（${number}）`, ITEM_LIMITS.short),
+      sourcePath: `${minutesPath(meeting.id)}/issue`,
+      // By name only: the decision is the meeting's, so its chair gets no right to extend it.
+      askerName: chair && !coChair ? cut(chair.name, ITEM_LIMITS.name) : "",
+      unit,
+      ownerId,
+      ownerName: owner,
+      supervisorId: supervisorId ?? "",
+      // Minutes that go out after a deadline record what was handed over at the meeting.
+      handedOn: due < dayOf(now, event.zone) ? [day, due].sort()[0] : undefined,
+      deadline: due,
+    } as const
+    const item = await openItemIn(tx, actor, draft, now)
+    if (!item.ok) return item
+    await tx.minutesDecision.update({ where: { id }, data: { itemId: item.value.id } })
+  }
+  return accept(null)
+}

@@ -1,0 +1,91 @@
+import type { z } from "zod"
+import { recordHandOut } from "@/lib/core/audit/store"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { officialDate } from "@/lib/session/letters/rules/draft"
+import { anyPaper, type LetterPaper } from "@/lib/session/letters/schema/paper"
+import { letterFile } from "@/lib/session/letters/store/files"
+import { bulletinsFor, speakersOfBulletin } from "../queries/bulletins"
+import { type MinutesDesk, minutesFor } from "../queries/minutes"
+import { bulletinPaper } from "../rules/bulletin"
+import { minutesBody, minutesPaper, nameLists } from "../rules/paper"
+import type { bulletinFileAsk, minutesFileAsk } from "../schema/minutes"
+
+type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
+type About = { eventId: string; kind: string; id: string; people: readonly string[] }
+
+async function handOut(
+  actor: Actor,
+  paper: LetterPaper,
+  file: string,
+  { eventId, people, ...subject }: About,
+): Printed {
+  const made = await letterFile(subject.id, file, paper)
+  if (!made) return refuse({ code: "nothing_to_print" })
+  const title = paper.title.join("")
+  await recordHandOut(actor, {
+    eventId,
+    action: "document.print",
+    subject: { ...subject, title },
+    people,
+    version: null,
+  })
+  return accept(made)
+}
+
+/** What was signed, or else what would be signed now. */
+export function paperOfMinutes({ paper, isStale, written, row, event }: MinutesDesk, now: Date): LetterPaper {
+  if (paper && !isStale) return paper
+  const number = row?.letter?.number || `${written.head.series}〔${dayOf(now, event.zone).slice(0, 4)}〕\u3000号`
+  return minutesPaper(written, { number, signedBy: "", date: officialDate(now, event.zone) })
+}
+
+/** Minutes as PDF or for a word processor, the whole record, or the paper that they correct. Refuses nothing_to_print. */
+export async function printMinutes(
+  actor: Actor,
+  { meetingId, file }: z.output<typeof minutesFileAsk>,
+  when: PrintMoment,
+): Printed {
+  const desk = await minutesFor(actor, meetingId, when.now)
+  if (!desk?.row) return refuse({ code: "nothing_to_print" })
+  const { event, meeting, written, row } = desk
+  const about = { eventId: event.id, kind: "minutes", id: meetingId, people: [...desk.called] }
+  if (file === "corrected")
+    return row.corrects?.paper
+      ? handOut(actor, anyPaper.open(row.corrects.paper), "pdf", about)
+      : refuse({ code: "nothing_to_print" })
+  if (file !== "record") return handOut(actor, paperOfMinutes(desk, when.now), file, about)
+  const opening = written.head.opening.replace("现将会议情况纪要如下：", "")
+  const body = minutesBody({ ...written, head: { ...written.head, opening }, corrects: "" }, true)
+  const blocks = [
+    { kind: "facts" as const, rows: nameLists(written.head).map(({ label, text }) => [label, text] as const) },
+    ...body.map(({ level, text }) => ({ kind: level > 0 ? ("heading" as const) : ("text" as const), text })),
+    { kind: "signatures" as const, labels: ["记录人", "主持人"] },
+  ]
+  return handOutReport(
+    actor,
+    event,
+    { report: { title: `${meeting.title}记录`, subtitle: "", blocks }, people: about.people },
+    when,
+  )
+}
+
+/** A bulletin as PDF or for a word processor. Refuses nothing_to_print. */
+export async function printBulletin(
+  actor: Actor,
+  { eventId, bulletinId, file }: z.output<typeof bulletinFileAsk>,
+): Printed {
+  const desk = await bulletinsFor(actor, eventId)
+  const bulletin = desk?.bulletins.find(({ id }) => id === bulletinId)
+  if (!desk || !bulletin) return refuse({ code: "nothing_to_print" })
+  const people = speakersOfBulletin(desk, bulletin).speakers.map(({ id }) => id)
+  return handOut(actor, bulletinPaper(bulletin, desk.event.title), file, {
+    eventId,
+    kind: "bulletin",
+    id: bulletinId,
+    people,
+  })
+}

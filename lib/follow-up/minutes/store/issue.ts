@@ -1,0 +1,179 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { mayCheckVersion } from "@/lib/core/events/policy"
+import type { Membership } from "@/lib/core/events/schema"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { dayOf } from "@/lib/kernel/zoned"
+import { letterRecipients, officialDate, plannedParts } from "@/lib/session/letters/rules/draft"
+import { letterContent } from "@/lib/session/letters/schema"
+import { anyPaper, minutesFormat } from "@/lib/session/letters/schema/paper"
+import { checkPrintable, takeNumber } from "@/lib/session/letters/store/signing"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { audience } from "@/lib/core/notices/schema"
+import { writeNotice } from "@/lib/core/notices/store/send"
+import { mayWriteMinutes } from "../policy"
+import type { MinutesDesk } from "../queries/minutes"
+import { signersFor } from "../queries/signers"
+import { gapsOf } from "../rules/gaps"
+import { correctedBy, minutesPaper, saysTheSame } from "../rules/paper"
+import type { issueAsk, signAsk, stepAsk } from "../schema/minutes"
+import { handOverDecisions } from "./decisions"
+import { type InMinutes, inMinutes, unsign } from "./open"
+import { writeSpeeches } from "./speeches"
+
+/** A message has so many characters of the text. Its PDF has all. */
+const IN_MESSAGE = 3000
+
+const maySign = (actor: Actor, membership: Membership): boolean => mayCheckVersion(actor, membership, [])
+
+const contentOf = ({ written: { head }, meeting, ground }: MinutesDesk) =>
+  letterContent.parse({
+    ...pick(head, ["title", "issuer", "series"]),
+    kind: "minutes",
+    format: "full",
+    meetingId: meeting.id,
+    planned: plannedParts(ground, meeting.id),
+  })
+
+/** Those whom the meeting was for, whether they came or not, as participation ids. */
+export const readersOf = (desk: MinutesDesk): string[] => letterRecipients(contentOf(desk), desk.ground)
+
+type Stage = Partial<Pick<InMinutes["row"], "submitted" | "returnedFor" | "letterId" | "correctsId">>
+const writeStage = ({ tx, row }: InMinutes, data: Stage) =>
+  tx.minutes.update({ where: { id: row.id }, data: { ...data, outline: { increment: 1 } } })
+
+/** 签发, by somebody who wrote none of it, of the text that they have read. Refusals: letter_own, changed_meanwhile, `gapsOf`, and those of signing.ts. */
+export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.output<typeof signAsk>, now: Date) =>
+  inMinutes(actor, meetingId, now, maySign, async (desk) => {
+    const { tx, row, event, written, stage, isStale } = desk
+    if (row.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
+    if (stage === "issued") return refuse({ code: "minutes_issued" })
+    if (row.revision !== revision || (stage === "signed" && !isStale)) return refuse({ code: "changed_meanwhile" })
+    const [gap] = gapsOf(written)
+    if (gap) return refuse(gap)
+    const number = await takeNumber(
+      tx,
+      { series: written.head.series, number: row.letter?.number ?? "" },
+      serial,
+      dayOf(now, event.zone),
+    )
+    if (!number.ok) return number
+    const signature = { number: number.value, signedBy: actor.name }
+    const paper = minutesFormat.freeze(minutesPaper(written, { ...signature, date: officialDate(now, event.zone) }))
+    const printable = checkPrintable(paper)
+    if (!printable.ok) return printable
+    const data = { ...signature, signedAt: now, paper, content: contentOf(desk), authorIds: row.authorIds }
+    const letter = row.letter
+      ? await tx.letter.update({ where: { id: row.letter.id }, data, select: { id: true } })
+      : await tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } })
+    await writeStage(desk, { letterId: letter.id, submitted: false, returnedFor: "" })
+    await desk.audit("sign", { after: { number: number.value } })
+    return accept(null)
+  })
+
+/**
+ * Sends signed minutes with their PDF to those whom the meeting was for, and hands their decisions to the follow-up. Refusals:
+ * minutes_issued, letter_unsigned, minutes_stale, `gapsOf`, and those of `writeNotice` and `handOverDecisions`.
+ */
+export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typeof issueAsk>, now: Date) =>
+  inMinutes(actor, meetingId, now, maySendNotices, async (desk) => {
+    const { tx, row, event, written, stage, paper } = desk
+    if (stage === "issued") return refuse({ code: "minutes_issued" })
+    if (!row.letter || !paper) return refuse({ code: "letter_unsigned" })
+    if (row.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    const [gap] = gapsOf(written)
+    if (gap || desk.isStale) return refuse(gap ?? { code: "minutes_stale" })
+    const handedOver = await handOverDecisions(desk, actor, paper.number, now)
+    if (!handedOver.ok) return handedOver
+    const text = [...paper.body.map((line) => line.text).join("\n")]
+    const notice = {
+      eventId: event.id,
+      title: `${paper.title.join("")}（${paper.number}）`,
+      body: text.slice(0, IN_MESSAGE).join("") + (text.length > IN_MESSAGE ? "……（全文见纪要原件）" : ""),
+      gist: paper.title.join(""),
+      answerBy: null,
+      wantsAnswer: false,
+      meetingId,
+      asksAbout: "NOTICE" as const,
+      audience: { ...audience.parse({}), participationIds: readersOf(desk) },
+      letterId: row.letter.id,
+    }
+    const sent = await writeNotice(tx, actor, notice, now)
+    if (!sent.ok) return sent
+    await tx.letter.update({
+      where: { id: row.letter.id },
+      data: { noticeId: sent.value.noticeId },
+      select: { id: true },
+    })
+    // The list may have gained people since their names were typed.
+    for (const { id: partId, blocks } of written.items)
+      await writeSpeeches(
+        tx,
+        { partId },
+        blocks.map((block) => block.text),
+        desk.speakers,
+      )
+    await writeStage(desk, {})
+    await desk.audit("send", { after: { number: paper.number } })
+    return accept(null)
+  })
+
+/** Lets whoever is asked to sign see the event. Refuses minutes_no_signer. */
+async function admitSigner(desk: InMinutes, actor: Actor, userId: string): Promise<Outcome<null>> {
+  const { tx, event } = desk
+  const signer = (await signersFor(actor, desk, tx)).find(({ id }) => id === userId)
+  if (!signer) return refuse({ code: "minutes_no_signer" })
+  if (!signer.isOutside) return accept(null)
+  await tx.eventMember.create({ data: { eventId: event.id, userId } })
+  const subject = { kind: "account", id: userId, title: signer.name }
+  await writeAudit(tx, actor, { eventId: event.id, action: "event.member_add", subject })
+  return accept(null)
+}
+
+/** What a step writes. Null: the minutes are there already. */
+function stageAfter({ row, stage, written }: InMinutes, ask: z.output<typeof stepAsk>): Outcome<Stage | null> {
+  if (ask.step === "correct") return accept(stage === "issued" ? { correctsId: row.letterId, letterId: null } : null)
+  if (stage === "issued") return ask.step === "dropCorrection" ? accept(null) : refuse({ code: "minutes_issued" })
+  if (ask.step === "return") return accept({ submitted: false, returnedFor: ask.note })
+  if (ask.step === "reopen") return accept(stage === "draft" ? null : { submitted: false })
+  if (ask.step === "dropCorrection") {
+    const issued = row.corrects?.paper ? anyPaper.open(row.corrects.paper) : null
+    const isAsIssued = issued && saysTheSame(issued, { ...written, corrects: correctedBy(issued) })
+    return isAsIssued
+      ? accept({ letterId: row.correctsId, correctsId: null, submitted: false, returnedFor: "" })
+      : refuse({ code: "minutes_corrected" })
+  }
+  const [gap] = gapsOf(written)
+  if (gap) return refuse(gap)
+  return accept(stage === "draft" ? { submitted: true, returnedFor: "" } : null)
+}
+
+/**
+ * `submit` puts minutes before those who sign, who may `return` them. `reopen` takes them back, with their signature. `correct` opens
+ * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while nothing has changed. `remove` deletes
+ * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, and `gapsOf`.
+ */
+export const stepMinutes = (actor: Actor, ask: z.output<typeof stepAsk>, now: Date) =>
+  inMinutes(actor, ask.meetingId, now, ask.step === "return" ? maySign : mayWriteMinutes, async (desk) => {
+    const { tx, row, stage } = desk
+    const dropUnsent = () => tx.letter.deleteMany({ where: { id: row.letterId ?? "", noticeId: null } })
+    if (ask.step === "remove") {
+      if (stage === "issued" || row.correctsId) return refuse({ code: "minutes_issued" })
+      await tx.minutes.delete({ where: { id: row.id } })
+      await dropUnsent()
+      await desk.audit("delete")
+      return accept(null)
+    }
+    const next = stageAfter(desk, ask)
+    if (!next.ok) return next
+    if (!next.value) return accept(null)
+    const admitted = ask.step === "submit" ? await admitSigner(desk, actor, ask.signerId) : null
+    if (admitted && !admitted.ok) return admitted
+    if (ask.step === "return" || ask.step === "reopen") await unsign(tx, row)
+    if (ask.step === "dropCorrection") await dropUnsent()
+    await writeStage(desk, next.value)
+    await desk.audit(ask.step === "dropCorrection" ? "drop_correction" : ask.step)
+    return accept(null)
+  })

@@ -1,0 +1,42 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { accept } from "@/lib/kernel/outcome"
+import { passingRoles } from "@/lib/core/contracts/roles"
+import type { OnChange } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { partOf } from "@/lib/core/presence/rules/scope"
+
+const say = wordsOf("minutes")
+
+/** The recorder of a delegation who leaves the event. Somebody of the staff or of the delegation takes over. */
+const recorders = passingRoles({
+  title: () => say((t) => t("bulletins.title")),
+  page: "bulletins",
+  async held({ person, scope, others }, _, tx) {
+    if (partOf(scope) !== null) return []
+    const rows = await tx.bulletinRecorder.findMany({ where: { participationId: person.id }, include: { group: true } })
+    return rows.map(({ groupId, group }) => ({
+      key: groupId,
+      name: say((t) => t("bulletins.recorderOf", { delegation: group.name })),
+      successors: others(null).filter((other) => other.category === "STAFF" || other.groupId === groupId),
+    }))
+  },
+  async pass({ tx, actor, event }, { key: groupId, from, to }) {
+    if (!from || !to) return accept(false)
+    const passed = await tx.bulletinRecorder.updateMany({
+      where: { groupId, participationId: from.id },
+      data: { participationId: to.id },
+    })
+    if (passed.count === 0) return accept(false)
+    const { name: title } = await tx.group.findUniqueOrThrow({ where: { id: groupId } })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "bulletin.recorder",
+      subject: { kind: "bulletin", id: groupId, title },
+      before: { name: from.name },
+      after: { name: to.name },
+    })
+    return accept(true)
+  },
+})
+
+export const onChange = { recorders } satisfies OnChange

@@ -1,6 +1,0 @@
-import type { Membership } from "@/lib/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
-import { mayPlanTasks } from "@/lib/tasks/policy"
-
-/** Logs and photographs can tell of somebody's health. Those who plan tasks read all of them, others only what they handle. */
-export const mayReadAllLogs = (actor: Actor, membership: Membership): boolean => mayPlanTasks(actor, membership)

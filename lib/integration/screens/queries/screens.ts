@@ -1,0 +1,35 @@
+import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import type { Screen } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { db } from "@/lib/platform/db"
+import { derivedKey } from "@/lib/platform/secret"
+
+const tokenOf = (id: string): string => linkToken(id, derivedKey("screen-link"))
+
+export const hashOfScreen = (id: string): string => linkTokenHash(tokenOf(id))
+
+export type ScreenHead = Omit<Screen, "tokenHash">
+/** `path` is null when the link was made with an earlier secret: it still works, but cannot be shown again. */
+export type ScreenDto = ScreenHead & { path: string | null }
+
+/** All screens, and the places that one can be for. A link shows what is published in every event, so only administrators get them. */
+export async function screensFor(actor: Actor) {
+  if (!mayEditOffice(actor)) return null
+  const named = { select: { id: true, name: true }, orderBy: { id: "asc" } } as const
+  const [rows, venues] = await Promise.all([
+    db().screen.findMany({ orderBy: { id: "asc" } }),
+    db().venue.findMany({ ...named, select: { ...named.select, rooms: named } }),
+  ])
+  const screens = rows.map(
+    ({ tokenHash, ...screen }): ScreenDto => ({
+      ...screen,
+      path: hashOfScreen(screen.id) === tokenHash ? `/screen/${tokenOf(screen.id)}` : null,
+    }),
+  )
+  return { screens, venues }
+}
+
+/** The screen behind a link, which is the permission. */
+export const screenByToken = async (token: string): Promise<ScreenHead | null> =>
+  looksLikeLinkToken(token) ? db().screen.findUnique({ where: { tokenHash: linkTokenHash(token) } }) : null

@@ -1,6 +1,0 @@
-import { oncePer } from "@/lib/kernel/recent"
-import { displayNames } from "@/lib/people/rules/display-names"
-import type { PlanSnapshot } from "../schema"
-
-/** The names of a plan's people by participation id, with what tells namesakes apart. */
-export const listedNames = oncePer((plan: PlanSnapshot) => displayNames(plan.people))

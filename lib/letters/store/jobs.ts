@@ -1,6 +1,0 @@
-import { outboxPump } from "@/lib/notices/store/pump"
-import type { Job } from "@/lib/nouns/schema"
-import { attachingLetters } from "./pdf"
-
-/** The outbox is drained from here because its mails carry letters, of which notices know nothing. */
-export const jobs: readonly Job[] = [{ name: "mail_round", everySeconds: 3, run: outboxPump(attachingLetters) }]

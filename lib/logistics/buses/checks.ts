@@ -1,0 +1,115 @@
+import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { overlaps } from "@/lib/kernel/interval"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
+import type { PresenceFacts } from "@/lib/core/presence/facts"
+import type { BusPart } from "./facts"
+import { staysAway, unsent } from "./rules/pick-ups"
+import { isAtNight } from "./rules/read-arrival"
+import { ridesOf, stillToCome } from "./rules/shuttles"
+import type { LoadedRun, Shuttle } from "./schema"
+
+type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts
+
+const place = { mendedAt: "buses" } as const
+const atArrivals = { mendedAt: "arrivals" } as const
+const coming = ({ buses, now }: Part): Shuttle[] => stillToCome(buses.shuttles, now)
+const namesOf = ({ plan }: Part, ids: readonly string[]): string[] =>
+  ids.map((id) => listedAs(plan.participants, id)?.name ?? "")
+
+/** One case for each meeting, with the buses of which `isFaulty` holds. */
+const faultyRuns = (
+  part: Part,
+  isFaulty: (run: LoadedRun, shuttle: Shuttle) => boolean,
+  values?: DetailHit["values"],
+): DetailHit[] =>
+  coming(part).flatMap((shuttle) =>
+    hitForAll(
+      shuttle.runs.filter((run) => isFaulty(run, shuttle)).map(({ bus }) => bus.name),
+      { meeting: shuttle.meeting, values },
+    ),
+  )
+
+export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", "now", "presence"], {
+  without_bus: {
+    ...place,
+    severity: "blocksGate",
+    find: (part) =>
+      coming(part).flatMap(({ meeting, withoutBus }) => hitForAll(namesOf(part, withoutBus), { meeting })),
+  },
+  bus_overfull: {
+    ...place,
+    severity: "blocksGate",
+    find: (part) => faultyRuns(part, ({ bus, riders }) => riders.length > bus.seats),
+  },
+  bus_without_leader: {
+    ...place,
+    severity: "blocksGate",
+    find: (part) => {
+      const unled = coming(part).flatMap(({ runs }) =>
+        runs.filter(({ bus, riders }) => !riders.includes(bus.leaderId ?? "")),
+      )
+      return hitForAll([...new Set(unled.map(({ bus }) => bus.name))])
+    },
+  },
+  bus_arrives_late: {
+    ...place,
+    severity: "warning",
+    find: (part) => {
+      const minutes = part.event.settings.arriveEarlyMinutes
+      const isLate = (run: LoadedRun, { meeting }: Shuttle): boolean =>
+        run.before !== null && run.before - run.minutes < (beginsTogether(meeting.kind) ? minutes : 0)
+      return faultyRuns(part, isLate, { minutes })
+    },
+  },
+  bus_twice: {
+    ...place,
+    severity: "blocksGate",
+    find: (part) => {
+      const byBus = [...groupedBy(ridesOf(coming(part)), ({ run }) => run.busId).values()]
+      const clashing = byBus.flatMap((rides) =>
+        rides.filter((ride, at) => rides.slice(0, at).some((other) => overlaps(other, ride))),
+      )
+      return faultyRuns(part, (run) => clashing.some((ride) => ride.run === run))
+    },
+  },
+  bus_not_held: {
+    ...place,
+    severity: "blocksGate",
+    find: (part) => faultyRuns(part, ({ id }) => part.buses.unheld.includes(id)),
+  },
+  arrival_at_night: {
+    ...atArrivals,
+    severity: "warning",
+    find: (part) => {
+      const { receipts, arrivals } = part.buses
+      const read = receipts().flatMap(({ participationId, due, doubt }) =>
+        doubt === "night" && due ? { participationId, at: due } : [],
+      )
+      const entered = arrivals.filter(
+        ({ at, participationId }) => isAtNight(at, part.event.zone) && !staysAway(part.presence, participationId),
+      )
+      return [...read, ...entered]
+        .filter(({ at }) => at > part.now)
+        .map(({ participationId, at }) => ({
+          values: { name: namesOf(part, [participationId]).join(), time: { dayAndTime: at } },
+        }))
+    },
+  },
+  arrival_not_fetched: {
+    ...atArrivals,
+    severity: "warning",
+    find: (part) => {
+      const { receipts, arrivals } = part.buses
+      const byRail = receipts().filter(
+        ({ station, service, due }) => (station !== "" || service !== "") && (due ?? Infinity) > part.now,
+      )
+      const ids = [...byRail, ...unsent(arrivals, part.presence, part.now)].map(
+        ({ participationId }) => participationId,
+      )
+      return hitForAll(namesOf(part, [...new Set(ids)]))
+    },
+  },
+})

@@ -1,0 +1,45 @@
+import { columnsRead, readEventRows } from "@/lib/core/events/queries/rows"
+import type { EventHead } from "@/lib/core/events/schema"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { toMinutes } from "@/lib/kernel/interval"
+import { bedsOf } from "@/lib/logistics/lodging/queries/lodging"
+import type { EventState } from "@/lib/core/contracts/change"
+import { peopleTables } from "@/lib/core/people/tables"
+import { db, type Tx } from "@/lib/platform/db"
+import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
+import { unitTables } from "@/lib/session/unit-receipts/tables"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { busFacts } from "../facts"
+import type { BusContext, BusFacts } from "../schema"
+import { busTables } from "../tables"
+
+/** Those that the facts read, and those that lead them to their event. */
+const TABLES = { ...peopleTables, ...unitTables, ...busTables }
+
+export type EventBuses = {
+  readonly buses: BusFacts
+  readonly context: BusContext & { readonly rooms: readonly RoomDto[] }
+}
+
+/** The buses of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
+export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventBuses> {
+  const state = given ?? (await stateOfEvent(event.id, tx))
+  const rooms = await plainRooms(tx)
+  const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [busFacts]), tx })
+  const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx) })
+  return { buses, context: { ...state, rooms, hotels: buses.hotels } }
+}
+
+/** The same with the times and rooms of the published version, by which people go whatever the draft says. */
+export async function publishedBuses(event: EventHead, tx: Tx = db()): Promise<EventBuses> {
+  const state = await stateOfEvent(event.id, tx)
+  const published = (await latestPublished(tx, event.id))?.snapshot.meetings
+  const meetings = state.meetings.map((meeting) => {
+    const { startsAt, endsAt, roomId = null, cancelled = false } = published?.find(({ id }) => id === meeting.id) ?? {}
+    return startsAt && endsAt
+      ? { ...meeting, roomId, cancelled, from: toMinutes(new Date(startsAt)), to: toMinutes(new Date(endsAt)) }
+      : meeting
+  })
+  return busesOf(event, tx, { ...state, meetings })
+}

@@ -1,0 +1,75 @@
+import { fromMinutes } from "@/lib/kernel/interval"
+import { shortDay } from "@/lib/kernel/zoned"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { HandbookAsk, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { Participant } from "@/lib/core/people/schema"
+import { wordsFor } from "@/lib/platform/messages"
+import type { BusPart } from "../facts"
+import { usualRiders } from "../rules/shuttles"
+import { departuresOf, partiesText } from "../rules/words"
+
+/** The buses, their timetable and who rides which. The press and the public get no names of riders, and only staff the drivers' phones. */
+export function handbookParts(
+  { event: { zone }, locale, readers }: HandbookAsk,
+  { buses: facts, participants }: BusPart & { readonly participants: readonly Participant[] },
+): HandbookPart[] {
+  const t = wordsFor(locale, "buses")
+  const people = wordsFor(locale, "people")
+  const names = displayNames(participants)
+  const loads = facts.buses.map((bus) => ({ bus, riders: usualRiders(facts, bus) }))
+  const forStaff = readers === "STAFF"
+  const fleet: HandbookTable = {
+    title: "",
+    columns: [
+      [t("bus"), 6],
+      [t("stop"), 9],
+      [t("leader"), 5],
+      [t("riders"), 14],
+      ...(forStaff ? [[t("driver"), 8] as const] : []),
+    ],
+    rows: loads.map(({ bus, riders }) => ({
+      key: bus.id,
+      cells: [
+        `${bus.name} ${bus.plate}`.trim(),
+        bus.stop,
+        listedAs(participants, bus.leaderId)?.name ?? "",
+        partiesText(riders, participants, people, locale, { counted: false }),
+        ...(forStaff ? [`${bus.driverName} ${bus.driverPhone}`.trim()] : []),
+      ],
+    })),
+  }
+  const timetable: HandbookTable = {
+    title: t("timetable"),
+    columns: [
+      [t("meeting"), 13],
+      [t("bus"), 9],
+      [t("stop"), 9],
+      [t("legs.out"), 4],
+      [t("legs.back"), 4],
+    ],
+    rows: facts.shuttles.flatMap((shuttle) => {
+      const { id, from, title } = shuttle.meeting
+      return departuresOf(shuttle, { zone, locale }).map(({ run, buses, busIds, stop, out, back }) => ({
+        key: `${id} ${run.busId}`,
+        cells: [
+          `${shortDay(fromMinutes(from), zone, locale)} ${title}`,
+          busIds.length === loads.length ? t("allBuses") : buses,
+          stop,
+          out,
+          back,
+        ],
+      }))
+    }),
+  }
+  const lists = loads.map(
+    ({ bus, riders }): HandbookTable => ({
+      title: bus.name,
+      columns: [["", 1]],
+      abreast: 5,
+      rows: riders.map((id) => ({ key: id, cells: [names.get(id) ?? ""] })),
+    }),
+  )
+  const tables = [fleet, timetable, ...(readers === "PRESS" || readers === "AUDITOR" ? [] : lists)]
+  return [{ key: "buses", order: 70, title: t("plan"), tables: tables.filter(({ rows }) => rows.length > 0) }]
+}

@@ -1,0 +1,102 @@
+import { z } from "zod"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { toMinutes } from "@/lib/kernel/interval"
+import { meetingTree } from "@/lib/core/meetings/rules/tree"
+import type { PersonLine, PersonLines, PersonNow } from "@/lib/core/contracts/person-lines"
+import { inMinutes } from "@/lib/platform/sql-minutes"
+import { legTime } from "../rules/shuttles"
+import { LEGS } from "../schema"
+import { PICK_UP_ORIGIN } from "../schema/arrival"
+
+const ownRun = z.object({
+  meetingId: z.string(),
+  before: z.number().nullable(),
+  after: z.number().nullable(),
+  minutes: z.number(),
+  bus: z.string(),
+  stop: z.string(),
+  leader: z.string(),
+  /** They ride along whether the meeting is theirs or not. */
+  always: z.boolean(),
+})
+const ownArrival = z.object({ at: z.number(), station: z.string(), car: z.string(), driver: z.string() })
+const own = z.array(z.object({ runs: z.array(ownRun), leads: z.string().nullable(), arrival: ownArrival.nullable() }))
+
+/** The runs of the person's buses, the bus that they lead, and their pick-up with its car. */
+export const rows: PersonLines["rows"] = () => Prisma.sql`
+  SELECT (SELECT name FROM "Bus" WHERE "leaderId" = place.id) AS leads,
+    (SELECT coalesce(json_agg(ride ORDER BY ride."meetingId"), '[]') FROM (
+      SELECT DISTINCT ON (run."meetingId") run."meetingId", run.before, run.after, run.minutes, seat.turn < 3 AS always,
+        trim(bus.name || ' ' || bus.plate) AS bus, coalesce(nullif(run.stop, ''), bus.stop) AS stop, coalesce(leader.name, '') AS leader
+      FROM (SELECT 1 AS turn, id AS "busId", NULL AS "meetingId" FROM "Bus" WHERE "leaderId" = place.id
+        UNION ALL SELECT 2, "busId", "meetingId" FROM "RideChoice" WHERE "participationId" = place.id
+        UNION ALL SELECT 3, "busId", NULL FROM "BusRider" WHERE "participationId" = place.id) seat
+      JOIN "Bus" bus ON bus.id = seat."busId"
+      JOIN "BusRun" run ON run."busId" = bus.id AND run."meetingId" = coalesce(seat."meetingId", run."meetingId")
+      LEFT JOIN "Participation" leads ON leads.id = bus."leaderId" LEFT JOIN "Person" leader ON leader.id = leads."personId"
+      WHERE seat.turn < 3 OR NOT EXISTS (SELECT FROM "RideChoice" WHERE "participationId" = place.id AND "meetingId" = run."meetingId")
+      ORDER BY run."meetingId", seat.turn) ride) AS runs,
+    (SELECT to_json(fetched) FROM (
+      SELECT ${inMinutes(Prisma.sql`a."dueAt"`)} + a."lateMinutes" AS at, a.station,
+        coalesce(nullif(car.plate, ''), car.name, '') AS car, coalesce(trim(who.name || ' ' || who.phone), '') AS driver
+      FROM "Arrival" a
+      LEFT JOIN "CarRequest" asked ON asked."originKind" = ${PICK_UP_ORIGIN} AND asked."originKey" = a."pickUpKey" AND asked.state <> 'CANCELLED'
+      LEFT JOIN ("TripStop" halt JOIN "Trip" trip ON trip.id = halt."tripId" AND trip.state <> 'CANCELLED') ON halt."requestId" = asked.id
+      LEFT JOIN "Vehicle" car ON car.id = trip."vehicleId"
+      LEFT JOIN "Driver" drives ON drives.id = trip."driverId" LEFT JOIN "Person" who ON who.id = drives."personId"
+      WHERE a."participationId" = place.id AND a."pickUpKey" <> '' ORDER BY trip.id LIMIT 1) fetched) AS arrival`
+
+/** A pick-up is shown for so many minutes after the arrival. */
+const STILL_FETCHED = 90
+
+/** The next departure of the person's buses, by the published times. */
+function nextRide(runs: readonly z.output<typeof ownRun>[], { plan, participationId, now }: PersonNow): PersonLine[] {
+  if (!plan || runs.length === 0) return []
+  const tree = meetingTree(plan.meetings)
+  const isAway = ({ away = [] }: SnapshotMeeting): boolean =>
+    away.some((absence) => absence.participationId === participationId)
+  const attended = plan.meetings.filter(
+    (meeting) =>
+      !meeting.cancelled &&
+      !isAway(meeting) &&
+      [meeting.attend, meeting.chair, meeting.speak, meeting.serve].some((ids) => ids.includes(participationId)),
+  )
+  const goesTo = new Set(attended.flatMap(({ id }) => [id, ...tree.ancestorsOf(id)]))
+  const rides = runs.flatMap((run) => {
+    const meeting = plan.meetings.find(({ id }) => id === run.meetingId)
+    if (!meeting?.startsAt || !meeting.endsAt || meeting.cancelled || isAway(meeting)) return []
+    if (!run.always && !goesTo.has(meeting.id)) return []
+    const hours = { from: toMinutes(new Date(meeting.startsAt)), to: toMinutes(new Date(meeting.endsAt)) }
+    return LEGS.flatMap((leg) => {
+      const time = legTime(run, leg, hours)
+      return time && time.to > now ? { run, leg, at: time.from } : []
+    })
+  })
+  return rides
+    .sort((a, b) => a.at - b.at)
+    .slice(0, 1)
+    .map(({ run: { bus, stop, leader }, leg, at }) => {
+      const values = { time: { dayAndTime: at }, bus, stop, leader, led: String(leader !== "") }
+      return { at, urgency: "planned", sentence: { key: `personLines.${leg}`, values } }
+    })
+}
+
+export const lines: PersonLines["lines"] = (found, person) =>
+  own.parse(found).flatMap(({ runs, leads, arrival }): PersonLine[] => {
+    const ride = nextRide(runs, person)
+    const leading = { key: "personLines.leads", values: { bus: leads ?? "" } }
+    const fetching = arrival && {
+      key: arrival.car === "" ? "personLines.fetchAsked" : "personLines.fetched",
+      values: { station: arrival.station, car: arrival.car, driver: arrival.driver, time: { dayAndTime: arrival.at } },
+    }
+    return [
+      ...(leads === null
+        ? []
+        : [{ at: ride[0]?.at ?? null, urgency: "planned", sentence: leading, path: "/bus" } as const]),
+      ...ride,
+      ...(fetching && arrival.at + STILL_FETCHED > person.now
+        ? [{ at: arrival.at, urgency: "planned", sentence: fetching } as const]
+        : []),
+    ]
+  })

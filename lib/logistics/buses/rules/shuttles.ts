@@ -1,0 +1,181 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Interval } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
+import { familyOf } from "@/lib/core/meetings/rules/tree"
+import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
+import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import {
+  type Bus,
+  type BusContext,
+  type BusFacts,
+  type BusPlan,
+  type BusRun,
+  type BusSeat,
+  LEGS,
+  type Leg,
+  type Ride,
+  type Shuttle,
+} from "../schema"
+
+/** Those who serve at a meeting are there before the buses, so they ride only if they are given a bus. */
+const NEED_A_RIDE: readonly ScopeRole[] = ["ATTEND", "CHAIR", "SPEAK"]
+
+export const seatKey = ({ participationId, meetingId }: Omit<BusSeat, "busId">): string =>
+  `${participationId} ${meetingId ?? ""}`
+
+/** The bus of each person, by meeting and (null) for the whole event. */
+export const seatIndex = oncePer((seats: BusPlan["seats"]): Map<string | null, Map<string, string | null>> => {
+  const byMeeting = [...groupedBy(seats, ({ meetingId }) => meetingId)]
+  return new Map(byMeeting.map(([id, own]) => [id, new Map(own.map((seat) => [seat.participationId, seat.busId]))]))
+})
+
+/** The plan without the seats in the places of `drop`, and with those of `put`. */
+export function withSeats(
+  plan: BusPlan,
+  put: readonly BusSeat[],
+  drop: readonly Omit<BusSeat, "busId">[] = [],
+): BusPlan {
+  const replaced = new Set([...put, ...drop].map(seatKey))
+  return { ...plan, seats: [...plan.seats.filter((seat) => !replaced.has(seatKey(seat))), ...put] }
+}
+
+const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
+  absentOf([id], presence, heldOf(meeting)).length > 0
+
+/** When a run is on the road in this direction. Null when it does not drive that way. */
+export function legTime(
+  run: Pick<BusRun, "before" | "after" | "minutes">,
+  leg: Leg,
+  meeting: Interval,
+): Interval | null {
+  const offset = leg === "out" ? run.before : run.after
+  if (offset === null) return null
+  const from = leg === "out" ? meeting.from - offset : meeting.to + offset
+  return { from, to: from + run.minutes }
+}
+
+function shuttleOf(meeting: Shuttle["meeting"], runs: readonly BusRun[], plan: BusPlan, context: BusContext): Shuttle {
+  const { participants, presence } = context
+  const family = familyOf(context.meetings, meeting.id)
+  const parts = context.meetings.filter(
+    (part) => family.has(part.id) && !part.cancelled && (part.from ?? meeting.from) < meeting.to,
+  )
+  const coming = (roles: readonly ScopeRole[]): Set<string> =>
+    new Set(parts.flatMap((part) => comingTo(part, participants, presence, roles)))
+  const loaded = plan.buses.flatMap((bus) =>
+    runs.filter(({ busId }) => busId === bus.id).map((run) => ({ ...run, bus, riders: [] as string[] })),
+  )
+  const ridersOf = new Map(loaded.map(({ busId, riders }) => [busId, riders]))
+  const leaders = new Set<string>()
+  for (const { bus, riders } of loaded)
+    if (bus.leaderId && !isAwayFrom(presence, bus.leaderId, meeting)) {
+      riders.push(bus.leaderId)
+      leaders.add(bus.leaderId)
+    }
+  const index = seatIndex(plan.seats)
+  const usual = index.get(null)
+  const once = index.get(meeting.id)
+  const needing = coming(NEED_A_RIDE)
+  const serving = coming(["SERVE"])
+  const ownWay: string[] = []
+  const withoutBus: string[] = []
+  for (const { id } of participants) {
+    const named = once?.has(id) ?? false
+    const rides = needing.has(id) || serving.has(id) || (named && !isAwayFrom(presence, id, meeting))
+    if (!rides || leaders.has(id)) continue
+    const busId = (named ? once : usual)?.get(id)
+    const riders = busId ? ridersOf.get(busId) : undefined
+    if (riders) riders.push(id)
+    else if (needing.has(id)) (busId === null ? ownWay : withoutBus).push(id)
+  }
+  const roomIds = [meeting, ...parts].map(({ roomId }) => roomId)
+  const roomId = roomIds.find((id) => id !== null)
+  const ends = loaded.flatMap((run) => LEGS.flatMap((leg) => legTime(run, leg, meeting)?.to ?? []))
+  return {
+    meeting,
+    venue: context.rooms.find(({ id }) => id === roomId)?.venueName ?? meeting.title,
+    runs: loaded,
+    ownWay,
+    withoutBus,
+    endsAt: Math.max(meeting.from, ...ends),
+  }
+}
+
+/** The meetings that have buses, earliest first, with who rides which. The people of the meetings below one ride with it. */
+export function shuttlesOf(plan: BusPlan, context: BusContext): Shuttle[] {
+  const runs = groupedBy(plan.runs, ({ meetingId }) => meetingId)
+  return scheduledOf(context.meetings)
+    .filter(({ id }) => runs.has(id))
+    .map((meeting) => shuttleOf(meeting, runs.get(meeting.id) ?? [], plan, context))
+}
+
+/** Those whose last bus has not arrived. */
+export const stillToCome = (shuttles: readonly Shuttle[], now: number): Shuttle[] =>
+  shuttles.filter(({ endsAt }) => endsAt > now)
+
+/** Every leg of these shuttles, earliest first. */
+export const ridesOf = (shuttles: readonly Shuttle[]): Ride[] =>
+  shuttles
+    .flatMap(({ meeting, venue, runs }) =>
+      runs.flatMap((run) =>
+        LEGS.flatMap((leg): Ride[] => {
+          const time = legTime(run, leg, meeting)
+          const stop = run.stop || run.bus.stop
+          const way = leg === "out" ? { start: stop, end: venue } : { start: venue, end: stop }
+          return time ? [{ ...time, ...way, key: `${run.id} ${leg}`, leg, run, meeting }] : []
+        }),
+      ),
+    )
+    .sort((a, b) => a.from - b.from)
+
+/** The rides of each person, earliest first. */
+export function ridesByRider(rides: readonly Ride[]): Map<string, Ride[]> {
+  const byRider = new Map<string, Ride[]>()
+  for (const ride of rides)
+    for (const id of ride.run.riders) {
+      const own = byRider.get(id)
+      if (own) own.push(ride)
+      else byRider.set(id, [ride])
+    }
+  return byRider
+}
+
+/** The most that a bus carries on one of these shuttles. */
+export const loadOf = (shuttles: readonly Shuttle[], busId: string): number =>
+  Math.max(
+    0,
+    ...shuttles.flatMap(({ runs }) => runs.filter((run) => run.busId === busId).map((run) => run.riders.length)),
+  )
+
+/** Those who have a bus, and are away from every meeting to come that has buses. */
+export function absentRiders(plan: BusPlan, coming: readonly Shuttle[], presence: Presence): string[] {
+  if (coming.length === 0) return []
+  const asked = plan.seats.filter(({ participationId, busId }) => busId !== null && presence.has(participationId))
+  return [...new Set(asked.map(({ participationId }) => participationId))].filter((id) =>
+    coming.every(({ meeting }) => isAwayFrom(presence, id, meeting)),
+  )
+}
+
+/** From the first departure of a run to its last arrival. */
+export function runTime(run: BusRun, meeting: Interval): Interval {
+  const out = legTime(run, "out", meeting)
+  const back = legTime(run, "back", meeting)
+  return { from: (out ?? back ?? meeting).from, to: (back ?? out ?? meeting).to }
+}
+
+/** The leader of a bus, and those whose usual bus it is. Once it has runs, only those who ride on one of them. */
+export function usualRiders(
+  { seats, shuttles, buses }: BusPlan & Pick<BusFacts, "shuttles">,
+  { id, leaderId }: Bus,
+): string[] {
+  const leaders = new Set(buses.map((bus) => bus.leaderId))
+  const usual = seatIndex(seats).get(null) ?? new Map<string, string | null>()
+  const runs = shuttles.flatMap((shuttle) => shuttle.runs.filter(({ busId }) => busId === id))
+  const riding = runs.length > 0 ? new Set(runs.flatMap(({ riders }) => riders)) : usual.keys()
+  return [
+    ...(leaderId ? [leaderId] : []),
+    ...[...riding].filter((rider) => usual.get(rider) === id && !leaders.has(rider)),
+  ]
+}

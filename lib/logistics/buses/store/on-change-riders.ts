@@ -1,0 +1,141 @@
+import { z } from "zod"
+import { toMinutes } from "@/lib/kernel/interval"
+import { accept } from "@/lib/kernel/outcome"
+import { textIn } from "@/lib/kernel/worded"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { AnswerLine, Change, Responder, Told } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { busesOf } from "../queries/buses"
+import { type Offer, offersFor } from "../rules/offers"
+import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
+import { offerText } from "../rules/words"
+import type { BusSeat, Shuttle } from "../schema"
+import { OWN_WAY } from "../schema/asks"
+import { writeSeats } from "./write"
+
+const say = wordsOf("buses")
+
+const seats = z.array(
+  z.object({ participationId: z.string(), meetingId: z.string().nullable(), busId: z.string().nullable() }),
+)
+/** As records of changes store it: only add to it, with defaults. */
+const keptSeats = z.object({ put: seats, replaced: seats })
+
+const nameOf = ({ after }: Change, id: string): string => listedAs(after.participants, id)?.name ?? ""
+
+/** Those who lack a bus to a meeting through the change. */
+const newlyWithoutBus = (before: readonly Shuttle[], after: readonly Shuttle[]): Set<string> =>
+  new Set(
+    after.flatMap(({ meeting, withoutBus }) => {
+      const known = new Set(before.find((other) => other.meeting.id === meeting.id)?.withoutBus)
+      return withoutBus.filter((id) => !known.has(id))
+    }),
+  )
+
+/** The offer that the user chose, or else the best bus. Where all are full the line stays open. */
+function offerLine(change: Change, id: string, offers: readonly Offer[]): { line: AnswerLine; offer?: Offer } {
+  const key = `rider ${id}`
+  const name = nameOf(change, id)
+  const wanted = change.chosen(key)
+  const best = offers.find((offer) => offer.key !== OWN_WAY)
+  const offer = wanted === "" ? undefined : (offers.find((other) => other.key === wanted) ?? best)
+  const label = (offered: Offer) => say((t, locale) => offerText(offered, { t, zone: change.event.zone, locale }))
+  const choice = {
+    label: say((t) => t("onChange.busOf", { name })),
+    value: offer?.key ?? "",
+    options: [
+      ...offers.map((other) => ({ value: other.key, label: label(other) })),
+      { value: "", label: say((t) => t("onChange.later")) },
+    ],
+  }
+  if (!offer)
+    return {
+      line: { key, choice, tone: "open", words: say((t) => t(best ? "onChange.open" : "onChange.full", { name })) },
+    }
+  const words = say((t, locale) => t("onChange.rides", { name, ride: textIn(label(offer), locale) }))
+  return { line: { key, choice, words }, offer }
+}
+
+/** The leaders of the buses that gain or lose somebody are told. */
+function leadersTold(change: Change, id: string, shuttles: readonly Shuttle[], sentence: "gains" | "loses"): Told[] {
+  const buses = new Set(
+    shuttles.flatMap(({ runs }) => runs.filter(({ riders: ids }) => ids.includes(id)).map(({ bus }) => bus)),
+  )
+  return [...buses].flatMap(({ name: bus, leaderId }) =>
+    leaderId && leaderId !== id
+      ? {
+          id: leaderId,
+          about: `rider ${id}`,
+          words: say((t) => t(`onChange.${sentence}`, { bus, name: nameOf(change, id) })),
+        }
+      : [],
+  )
+}
+
+/** A newcomer or substitute gets a bus, and the seat of somebody who stays away is given up. */
+export const riders: Responder = {
+  title: () => say((t) => t("title")),
+  page: "buses",
+  async answer(change, tx) {
+    const { event, absence } = change
+    const now = toMinutes(change.now)
+    const mayTouch = absence !== null || change.what === "joins" || change.moved.length > 0
+    if (!mayTouch || (await tx.busRun.count({ where: { bus: { eventId: event.id } } })) === 0) return { lines: [] }
+    const { buses, context } = await busesOf(event, tx, change.after)
+    const before = stillToCome(shuttlesOf(buses, { ...context, ...change.before }), now)
+    let after = stillToCome(buses.shuttles, now)
+    const lines: AnswerLine[] = []
+    const notices: Told[] = []
+    const put: BusSeat[] = []
+    const absent = absence?.person.id ?? ""
+    const staysAway = absentRiders(buses, after, context.presence).includes(absent)
+    const drop = staysAway ? buses.seats.filter(({ participationId }) => participationId === absent) : []
+    const missed = before.filter(
+      ({ meeting, runs }) => absence?.covers(meeting) && runs.some((run) => run.riders.includes(absent)),
+    )
+    if (staysAway || missed.length > 0) {
+      const values = { name: nameOf(change, absent), count: missed.length }
+      lines.push({ key: "absent", words: say((t) => t(staysAway ? "onChange.released" : "onChange.misses", values)) })
+      notices.push(...leadersTold(change, absent, missed, "loses"))
+    }
+    for (const id of newlyWithoutBus(before, after)) {
+      const { line, offer } = offerLine(change, id, offersFor(id, withSeats(buses, put), after, context))
+      lines.push(line)
+      if (!offer) continue
+      put.push(...offer.seats)
+      after = stillToCome(shuttlesOf(withSeats(buses, put), context), now)
+      const words = say((t, locale) => t("mail.gained", { ride: offerText(offer, { t, zone: event.zone, locale }) }))
+      notices.push({ id, words, about: "bus" }, ...leadersTold(change, id, after, "gains"))
+    }
+    const overwritten = new Set(put.map(seatKey))
+    return {
+      lines,
+      told: notices,
+      async apply(applying) {
+        const stored = put.map((seat) => ({ ...seat, participationId: applying.idOf(seat.participationId) }))
+        await writeSeats(applying, stored, drop)
+        return accept({
+          put: stored,
+          replaced: [...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))],
+        })
+      },
+    }
+  },
+  async undo(undoing, kept) {
+    const { put, replaced } = keptSeats.parse(kept)
+    if (put.length + replaced.length === 0) return accept({ lines: [] })
+    const { buses, context } = await busesOf(undoing.event, undoing.tx)
+    const current = new Map(buses.seats.map((seat) => [seatKey(seat), seat.busId]))
+    const unchanged = put.filter((seat) => current.get(seatKey(seat)) === seat.busId)
+    for (const seat of unchanged) current.delete(seatKey(seat))
+    const back = replaced.filter(
+      (seat) =>
+        !current.has(seatKey(seat)) &&
+        listedAs(context.participants, seat.participationId) &&
+        (seat.busId === null || buses.buses.some(({ id }) => id === seat.busId)) &&
+        (seat.meetingId === null || context.meetings.some(({ id }) => id === seat.meetingId)),
+    )
+    await writeSeats(undoing, back, unchanged)
+    return accept({ lines: [{ key: "back", words: say((t) => t("onChange.seatsBack")) }] })
+  },
+}

@@ -1,0 +1,137 @@
+import { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { clauses } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
+import { oncePer } from "@/lib/kernel/recent"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { passingRoles, preferring, staffAmong } from "@/lib/core/contracts/roles"
+import type { AnswerLine, Change, OnChange, Responder, Told } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import type { Tx } from "@/lib/platform/db"
+import { busesOf } from "../queries/buses"
+import { changedRides } from "../rules/changes"
+import { ridesOf, stillToCome } from "../rules/shuttles"
+import { departuresOf, rideText } from "../rules/words"
+import type { Ride } from "../schema"
+import { holdBuses } from "./holds"
+import { riders } from "./on-change-riders"
+import { withdrawArrivals } from "./pick-ups"
+
+const say = wordsOf("buses")
+const title = () => say((t) => t("title"))
+
+/** A leader who misses a run to come is replaced: by staff who ride that bus, other staff, or one of its riders. */
+const leaders = passingRoles({
+  title,
+  page: "buses",
+  async held({ person, substitute, covers, others }, { event, before, now }, tx) {
+    if ((await tx.bus.count({ where: { leaderId: person.id } })) === 0) return []
+    const { buses } = await busesOf(event, tx, before)
+    const leading = new Set(buses.buses.map(({ leaderId }) => leaderId))
+    return buses.buses
+      .filter(({ leaderId }) => leaderId === person.id)
+      .flatMap((bus) => {
+        const own = ridesOf(stillToCome(buses.shuttles, toMinutes(now))).filter(({ run }) => run.busId === bus.id)
+        const missed = own.find(({ meeting }) => covers(meeting))
+        if (!missed && !covers(null)) return []
+        const free = others(missed?.meeting ?? null).filter(({ id }) => !leading.has(id))
+        const aboard = missed?.run.riders ?? []
+        const staff = preferring(staffAmong(free, person), aboard)
+        return {
+          key: bus.id,
+          name: say((t) => t("onChange.leader", { bus: bus.name })),
+          successors: [
+            ...new Set([...staff, ...free.filter((other) => other === substitute || aboard.includes(other.id))]),
+          ],
+        }
+      })
+  },
+  async pass({ tx, actor, event }, { key, from, to }) {
+    const bus = await tx.bus.findFirst({ where: { id: key, eventId: event.id, leaderId: from?.id ?? null } })
+    if (!bus || (to && (await tx.bus.count({ where: { leaderId: to.id } })) > 0)) return accept(false)
+    const leaderId = to?.id ?? null
+    await tx.bus.update({ where: { id: key }, data: { leaderId, revision: { increment: 1 } } })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "bus.update",
+      subject: { kind: "bus", id: key, title: bus.name },
+      before: { ownerId: bus.leaderId },
+      after: { ownerId: leaderId },
+    })
+    return accept(true)
+  },
+})
+
+/** As records of changes store it: only add to it, with defaults. */
+const keptTold = z.array(z.object({ id: z.string(), about: z.string() }))
+
+const runsTo = ({ moved }: Change, tx: Tx): Promise<number> =>
+  tx.busRun.count({ where: { meetingId: { in: moved.map(({ id }) => id) } } })
+
+/** Runs are counted from their meeting, so they move with it. Their riders are told, and the ledger follows. */
+const runs: Responder = {
+  title,
+  page: "buses",
+  async answer(change, tx) {
+    const { event, now, moved } = change
+    const { zone } = event
+    if (moved.length === 0 || (await runsTo(change, tx)) === 0) return { lines: [] }
+    const before = (await busesOf(event, tx, change.before)).buses.shuttles
+    const after = (await busesOf(event, tx, change.after)).buses.shuttles
+    const changes = [...changedRides(before, after, toMinutes(now))]
+    const touched = after.filter(({ meeting }) => moved.some(({ id }) => id === meeting.id))
+    const lines = touched.map((shuttle): AnswerLine => {
+      const words = say((t, locale) => {
+        const departures = departuresOf(shuttle, { zone, locale }).map(({ buses, out, back }) =>
+          t("onChange.departure", { buses, out, back }),
+        )
+        return t("onChange.moved", {
+          meeting: shuttle.meeting.title,
+          venue: shuttle.venue,
+          times: clauses(departures, locale),
+        })
+      })
+      return { key: shuttle.meeting.id, words }
+    })
+    const rideWords = oncePer((ride: Ride) =>
+      say((t, locale) => t("mail.gained", { ride: rideText(ride, { t, zone, locale }) })),
+    )
+    const notices = changes.flatMap(([id, { gained }]): Told[] =>
+      gained.map((ride) => ({ id, words: rideWords(ride), about: `ride ${ride.meeting.id} ${ride.leg}` })),
+    )
+    const busIds = [...new Set(touched.flatMap((shuttle) => shuttle.runs.map(({ busId }) => busId)))]
+    return {
+      lines,
+      told: notices,
+      async apply(applying) {
+        const holds = await holdBuses(applying, busIds)
+        return holds.ok ? accept(notices.map(({ id, about }) => ({ id, about }))) : holds
+      },
+    }
+  },
+  async undo(_, kept) {
+    const words = say((t) => t("onChange.movedBack"))
+    const notices = keptTold.parse(kept).map((line) => ({ ...line, words }))
+    return accept({ lines: [{ key: "back", words }], told: notices })
+  },
+}
+
+/** Somebody who stays away is taken out of their pick-up. */
+const pickUps: Responder = {
+  title,
+  page: "buses/arrivals",
+  async answer({ absence, event, now }, tx) {
+    const id = absence?.covers(null) ? absence.person.id : null
+    const arrival = id ? await tx.arrival.findFirst({ where: { participationId: id, pickUpKey: { not: "" } } }) : null
+    const at = arrival && fromMinutes(toMinutes(arrival.dueAt) + arrival.lateMinutes)
+    if (!absence || !at || at <= now) return { lines: [] }
+    const words = say((t, locale) =>
+      t("onChange.notFetched", { name: absence.person.name, time: dayAndTime(at, event.zone, locale) }),
+    )
+    return { lines: [{ key: "pickUp", words }], apply: (applying) => withdrawArrivals(applying, [absence.person.id]) }
+  },
+  undo: async () => accept({ lines: [{ key: "pickUp", tone: "warning", words: say((t) => t("onChange.sendAgain")) }] }),
+}
+
+export const onChange = { leaders, riders, runs, pickUps } satisfies OnChange

@@ -1,0 +1,151 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { hotelNights, nightCount } from "@/lib/logistics/lodging/rules/nights"
+import type { Beds, Lodging } from "@/lib/logistics/lodging/schema"
+import { countsOf } from "@/lib/logistics/meals/rules/orders"
+import type { CountedSitting } from "@/lib/logistics/meals/schema"
+import type { CostAccount, CostFigures, CostItem, CostLine, PlannedCosts, Quota, SubsidyClaim } from "../schema"
+import {
+  attendedDays,
+  daysOfPerson,
+  type ExpectedPeople,
+  headsOf,
+  type KeptRegister,
+  plannedDays,
+  realDays,
+} from "./days"
+
+type PricedSitting = Pick<CountedSitting, "name" | "priceFen" | "cancelled" | "planned" | "ordered" | "served">
+
+/** All that the costs of a meeting are computed from. */
+export type CostSources = ExpectedPeople & {
+  readonly account: CostAccount
+  readonly quota: Quota | null
+  readonly items: readonly CostItem[]
+  readonly claims: readonly SubsidyClaim[]
+  readonly lodging: Beds & Pick<Lodging, "needs">
+  readonly sittings: readonly PricedSitting[]
+}
+/** What is known only afterwards. */
+export type Happened = { readonly registers: readonly KeptRegister[]; readonly trips: readonly { fen: number }[] }
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
+
+export function nightLines(beds: Beds): CostLine[] {
+  const nights = groupedBy(hotelNights(beds), ({ hotelId }) => hotelId)
+  return beds.hotels
+    .filter(({ id }) => nights.has(id))
+    .map(({ id, name }) => {
+      const own = nights.get(id) ?? []
+      const quantity = sum(own.map(({ rooms }) => rooms))
+      return { part: "lodging", kind: "nights", title: name, quantity, fen: sum(own.map(({ fen }) => fen)) }
+    })
+}
+
+/** What a bed costs a night on average. Before any room has a price, it is the quota's part for lodging. */
+function bedFen({ lodging, quota }: CostSources): number {
+  const priced = lodging.rooms.filter(({ priceFen }) => priceFen > 0)
+  if (priced.length === 0) return quota?.lodgingFen ?? 0
+  return Math.round(sum(priced.map(({ priceFen }) => priceFen)) / sum(priced.map(({ beds }) => beds)))
+}
+
+function unbookedLines(sources: CostSources): CostLine[] {
+  const { needs, stays } = sources.lodging
+  const lodged = new Set(stays.map(({ participationId }) => participationId))
+  const quantity = sum(needs.filter(({ participationId }) => !lodged.has(participationId)).map(nightCount))
+  return quantity > 0
+    ? [{ part: "lodging", kind: "unbooked", title: "", quantity, fen: quantity * bedFen(sources) }]
+    : []
+}
+
+/** One line for all sittings of a name, such as lunch. */
+function mealLines(sittings: readonly PricedSitting[], eaten: (sitting: PricedSitting) => number): CostLine[] {
+  const taken = sittings.filter((sitting) => eaten(sitting) > 0)
+  return [...groupedBy(taken, ({ name }) => name)].map(([title, same]) => ({
+    part: "meals",
+    kind: "meals",
+    title,
+    quantity: sum(same.map(eaten)),
+    fen: sum(same.map((sitting) => eaten(sitting) * sitting.priceFen)),
+  }))
+}
+
+/** As many as ate; before that is entered, as many as the kitchen was told, or else as were planned. */
+const reallyEaten = ({ served, ordered, planned, cancelled }: PricedSitting): number =>
+  served ?? (cancelled ? 0 : ordered ? countsOf(ordered).total : planned.total)
+
+export const itemLine = ({ part, title }: CostItem, fen: number): CostLine => ({
+  part,
+  kind: "item",
+  title,
+  quantity: 0,
+  fen,
+})
+
+/** One line for each deputy without a fixed wage, in the order of the list. */
+function subsidyLines(
+  { participants, claims, account }: CostSources,
+  days: (claim: SubsidyClaim) => number,
+): CostLine[] {
+  const claimOf = new Map(claims.map((claim) => [claim.participationId, claim]))
+  return participants.flatMap(({ id: participationId, name: title }): CostLine[] => {
+    const claim = claimOf.get(participationId)
+    if (!claim) return []
+    const quantity = days(claim)
+    return [{ part: "subsidy", kind: "subsidy", title, quantity, fen: quantity * account.subsidyFen, participationId }]
+  })
+}
+
+/** 预算 as things stand, and what the checks ask beside it. */
+export function plannedCosts(sources: CostSources, isSettled: boolean): PlannedCosts {
+  const { quota, items, lodging, sittings } = sources
+  const days = plannedDays(sources)
+  const heads = headsOf(days)
+  const meals = mealLines(sittings, ({ planned }) => planned.total)
+  const lines = [
+    ...nightLines(lodging),
+    ...unbookedLines(sources),
+    ...meals,
+    ...items.map((item) => itemLine(item, item.budgetFen)),
+    ...subsidyLines(sources, ({ participationId }) => daysOfPerson(days, participationId)),
+  ]
+  const nights = lodging.needs.length > 0 ? sum(lodging.needs.map(nightCount)) / lodging.needs.length : 0
+  const board = sum(meals.map(({ fen }) => fen)) / Math.max(1, heads.people)
+  const used = new Set(lodging.stays.map(({ roomId }) => roomId))
+  const free = new Set(
+    lodging.rooms.filter((room) => used.has(room.id) && room.priceFen === 0).map((room) => room.hotelId),
+  )
+  const unpriced = [
+    ...lodging.hotels.filter(({ id }) => free.has(id)),
+    ...sittings.filter(({ planned, priceFen }) => planned.total > 0 && priceFen === 0),
+  ]
+  return {
+    quota,
+    budget: { ...heads, quota, lines },
+    personFen: Math.round(nights * bedFen(sources) + board),
+    days: days.size,
+    unpriced: [...new Set(unpriced.map(({ name }) => name))],
+    isSettled,
+  }
+}
+
+/** 决算 as things stand: from the nights that were slept, the meals that were eaten and the people who came. */
+export function realCosts(sources: CostSources, { registers, trips }: Happened): CostFigures {
+  const { quota, items, account } = sources
+  const { people, personDays } = headsOf(realDays(plannedDays(sources), registers))
+  const attended = attendedDays(registers)
+  const driven: CostLine = {
+    part: "other",
+    kind: "trips",
+    title: "",
+    quantity: trips.length,
+    fen: sum(trips.map(({ fen }) => fen)),
+  }
+  const lines = [
+    ...nightLines(sources.lodging),
+    ...mealLines(sources.sittings, reallyEaten),
+    ...(trips.length > 0 ? [driven] : []),
+    ...items.map((item) => itemLine(item, item.actualFen ?? item.budgetFen)),
+    ...subsidyLines(sources, ({ participationId, days }) => days ?? daysOfPerson(attended, participationId)),
+  ]
+  return { people, personDays: account.personDays ?? personDays, quota, lines }
+}

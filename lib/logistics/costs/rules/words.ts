@@ -1,0 +1,55 @@
+import type { Say } from "next-intl"
+import type { Participant } from "@/lib/core/people/schema"
+import { type CostFigures, type CostLine, type CostPart, QUOTA_PARTS } from "../schema"
+import { againstQuota, fenIn, officeFenOf } from "./sums"
+
+/** What a line is for, and how much of it: "云溪宾馆", "45 间夜". */
+export const lineWords = ({ kind, title, quantity }: CostLine, t: Say<"costs">): [what: string, amount: string] => [
+  t(`lines.${kind}`, { title }),
+  kind === "item" || kind === "correction" ? "" : t(`quantities.${kind}`, { count: quantity }),
+]
+
+/** The lines by part. Subsidies are one line, which names nobody. */
+export function shownLines(lines: readonly CostLine[], parts: readonly CostPart[], t: Say<"costs">): CostLine[] {
+  return parts.flatMap((part): CostLine[] => {
+    const own = lines.filter((line) => line.part === part)
+    if (part !== "subsidy" || own.length === 0) return own
+    const quantity = own.reduce((days, line) => days + line.quantity, 0)
+    const title = t("subsidies.people", { count: new Set(own.map(({ participationId }) => participationId)).size })
+    return [{ part, kind: "subsidy", title, quantity, fen: fenIn(own, [part]) }]
+  })
+}
+
+/** The sums of a budget or a settlement, each under its heading, in fen. Null: there is no such figure. */
+export function sumRows(figures: CostFigures, t: Say<"costs">): { key: string; label: string; fen: number | null }[] {
+  const { capped, ceiling } = againstQuota(figures)
+  const ofPart = (part: CostPart) => ({ key: part, label: t(`parts.${part}`), fen: fenIn(figures.lines, [part]) })
+  return [
+    ...QUOTA_PARTS.map(ofPart),
+    { key: "capped", label: t("sums.capped"), fen: capped },
+    { key: "ceiling", label: t("sums.ceiling"), fen: ceiling },
+    { key: "left", label: t("sums.left"), fen: ceiling === null ? null : ceiling - capped },
+    ofPart("outside"),
+    ofPart("subsidy"),
+    { key: "all", label: t("sums.all"), fen: officeFenOf(figures.lines) },
+  ]
+}
+
+export type SubsidyRow = { id: string; name: string; group: string; days: number; correctedFen: number; fen: number }
+
+/** One row for each deputy, with their corrections. Somebody who has left the list keeps the name that was signed. */
+export function subsidyRows(
+  lines: readonly CostLine[],
+  participants: readonly Pick<Participant, "id" | "name" | "groupName">[],
+): SubsidyRow[] {
+  const listed = new Map(participants.map((person) => [person.id, person]))
+  const rows = new Map<string, SubsidyRow>()
+  for (const { part, kind, title, quantity, fen, participationId: id } of lines) {
+    if (part !== "subsidy" || !id) continue
+    const { name = kind === "subsidy" ? title : "", groupName: group = "" } = listed.get(id) ?? {}
+    const row = rows.get(id) ?? { id, name, group, days: 0, correctedFen: 0, fen: 0 }
+    const correctedFen = row.correctedFen + (kind === "correction" ? fen : 0)
+    rows.set(id, { ...row, days: row.days + quantity, correctedFen, fen: row.fen + fen })
+  }
+  return [...rows.values()]
+}

@@ -1,0 +1,191 @@
+import type { Translator } from "next-intl"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Locale } from "@/lib/kernel/locale"
+import { yuanText } from "@/lib/kernel/money"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Lodging } from "../schema"
+import type { LodgingPaper } from "../schema/asks"
+import { billRows } from "./bill"
+import { type Lodged, lodgedOf, nightCount } from "./nights"
+import type { Situation } from "./situation"
+import { lodgingWords, roomNamer } from "./words"
+
+/** `lodging` holds only the hotels, and `situation` only the people, that the paper is about. */
+export type PaperSource = {
+  readonly title: string
+  readonly lodging: Lodging
+  readonly situation: Situation
+  readonly groupOf: (person: Participant) => string
+  readonly t: Translator<"lodging">
+  readonly locale: Locale
+}
+
+type Listed = { readonly person: Participant; readonly stay: Lodged }
+
+/** Those who have a bed, in the order of the list. */
+function listedOf({ lodging, situation }: PaperSource): Listed[] {
+  const lodged = lodgedOf(lodging)
+  return [...situation.lodgers.values()].flatMap(({ person }) => {
+    const stay = lodged.get(person.id)
+    return stay ? { person, stay } : []
+  })
+}
+
+const WIDTHS = {
+  hotel: 9,
+  floor: 3,
+  room: 4,
+  name: 6,
+  sex: 4.2,
+  group: 9,
+  arrives: 7,
+  leaves: 7,
+  nights: 3,
+  single: 3,
+  stepFree: 4,
+  beds: 3,
+  price: 5,
+}
+
+/** The headings are those that the import reads. */
+const columnsOf = ({ t }: PaperSource, ...fields: (keyof typeof WIDTHS)[]) =>
+  fields.map((field) => [t(`fields.${field}`), WIDTHS[field]] as const)
+
+const tick = ({ t }: PaperSource, value: boolean): string => (value ? t("yes") : "")
+const sexOf = ({ t }: PaperSource, { sex }: Participant): string => (sex ? t("sex", { sex }) : "")
+
+function desk(source: PaperSource): ReportBlock[] {
+  const inRoom = groupedBy(listedOf(source), ({ stay }) => stay.roomId)
+  return source.lodging.hotels.flatMap(({ id, name }, at): ReportBlock[] => {
+    const guests = source.lodging.rooms
+      .filter(({ hotelId }) => hotelId === id)
+      .flatMap((room) => inRoom.get(room.id) ?? [])
+    const rows = guests.map(({ person, stay }) => [
+      ...[name, stay.room.floor, stay.room.number, person.name, sexOf(source, person), source.groupOf(person)],
+      ...[stay.arrivesOn, stay.leavesOn, nightCount(stay), tick(source, stay.sharesAs === null)],
+    ])
+    const columns = columnsOf(
+      source,
+      "hotel",
+      "floor",
+      "room",
+      "name",
+      "sex",
+      "group",
+      "arrives",
+      "leaves",
+      "nights",
+      "single",
+    )
+    const text = source.t("counts", {
+      people: guests.length,
+      rooms: new Set(guests.map(({ stay }) => stay.roomId)).size,
+    })
+    return rows.length > 0 ? [{ kind: at > 0 ? "page" : "heading", text }, reportTable(name, columns, rows)] : []
+  })
+}
+
+const groups = (source: PaperSource): ReportBlock[] =>
+  [...groupedBy(listedOf(source), ({ person }) => source.groupOf(person))].map(([group, guests]) =>
+    reportTable(
+      group,
+      columnsOf(source, "name", "sex", "hotel", "room", "arrives", "leaves"),
+      guests.map(({ person, stay }) => [
+        person.name,
+        sexOf(source, person),
+        stay.hotel.name,
+        stay.room.number,
+        stay.arrivesOn,
+        stay.leavesOn,
+      ]),
+    ),
+  )
+
+/** In the order of the list, so that each delegation's envelopes lie together. */
+function envelopes(source: PaperSource): ReportBlock[] {
+  const { nights } = lodgingWords(source.t, source.locale)
+  const keys = listedOf(source).map(({ person, stay }) => ({
+    name: person.name,
+    group: source.groupOf(person),
+    hotel: stay.hotel.name,
+    room: stay.room.number,
+    line: [nights(stay), stay.hotel.phone && source.t("deskPhone", { phone: stay.hotel.phone })].join("\n").trim(),
+  }))
+  return keys.length > 0 ? [{ kind: "keys", event: source.title, keys }] : []
+}
+
+const rooms = (source: PaperSource): ReportBlock[] =>
+  source.lodging.hotels.map(({ id, name }) =>
+    reportTable(
+      name,
+      columnsOf(source, "hotel", "floor", "room", "beds", "stepFree", "price"),
+      source.lodging.rooms
+        .filter(({ hotelId }) => hotelId === id)
+        .map((room) => [name, room.floor, room.number, room.beds, tick(source, room.stepFree), room.priceFen / 100]),
+    ),
+  )
+
+function needs(source: PaperSource): ReportBlock[] {
+  const roomOf = roomNamer(source.lodging)
+  const rows = [...source.situation.lodgers.values()].flatMap(({ person, wanted, stay }) =>
+    wanted
+      ? [
+          [
+            person.name,
+            sexOf(source, person),
+            source.groupOf(person),
+            wanted.arrivesOn,
+            wanted.leavesOn,
+            tick(source, wanted.single),
+            tick(source, wanted.stepFree),
+            roomOf(stay?.roomId),
+          ],
+        ]
+      : [],
+  )
+  const columns = [
+    ...columnsOf(source, "name", "sex", "group", "arrives", "leaves", "single", "stepFree"),
+    [source.t("need.lodged"), 11] as const,
+  ]
+  return rows.length > 0 ? [reportTable("", columns, rows)] : []
+}
+
+function bill({ lodging, t, locale }: PaperSource): ReportBlock[] {
+  const all = billRows(lodging)
+  const headings = (["night", "people", "rooms", "amount", "billedRooms", "billedAmount", "difference"] as const).map(
+    (column) => [t(`bill.${column}`), 6] as const,
+  )
+  const tables = lodging.hotels.flatMap(({ id, name }): ReportBlock[] => {
+    const own = all.filter(({ hotelId }) => hotelId === id)
+    const sum = (of: (row: (typeof own)[number]) => number): number => own.reduce((total, row) => total + of(row), 0)
+    const rows = own.map(({ night, people, rooms: count, fen, billed }) => [
+      ...[night, people, count, fen / 100],
+      ...(billed ? [billed.rooms, billed.fen / 100, (billed.fen - fen) / 100] : ["", "", ""]),
+    ])
+    const amounts = {
+      planned: yuanText(
+        sum(({ fen }) => fen),
+        locale,
+      ),
+      billed: yuanText(
+        sum(({ billed }) => billed?.fen ?? 0),
+        locale,
+      ),
+    }
+    const text = t("bill.totals", { rooms: sum((row) => row.rooms), ...amounts })
+    return own.length > 0 ? [reportTable(name, headings, rows), { kind: "text", text }] : []
+  })
+  return tables.length > 0 ? [...tables, { kind: "signatures", labels: [t("bill.forOffice"), t("bill.forHotel")] }] : []
+}
+
+/** The blocks of each paper. None: there is nothing to print. */
+export const PAPER_BLOCKS: Readonly<Record<LodgingPaper, (source: PaperSource) => ReportBlock[]>> = {
+  desk,
+  groups,
+  envelopes,
+  rooms,
+  needs,
+  bill,
+}

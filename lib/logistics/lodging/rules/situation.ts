@@ -1,0 +1,144 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import type { Participant } from "@/lib/core/people/schema"
+import type { HotelRoom, Lodging, Need, Nights, Stay } from "../schema"
+import type { Guest, GuestRoom } from "../schema/allocation"
+import type { Placement } from "../schema/asks"
+import { NIGHT_ENDS } from "./arrival"
+import { nightCount, shareNight } from "./nights"
+
+/** The night that is under way, or else the next. */
+export const tonightOf = (now: Date, zone: Zone): string =>
+  dayOf(new Date(now.getTime() - NIGHT_ENDS * 3_600_000), zone)
+
+/** Somebody who needs a bed or has one. */
+export type Lodger = {
+  readonly person: Participant
+  readonly need: Need | null
+  readonly stay: Stay | null
+  /** What they should have. Null: nothing. */
+  readonly wanted: Guest | null
+  /** What they have. */
+  readonly current: Guest | null
+  /** no_bed, or what is wrong with the one they have. */
+  readonly lack: "no_bed" | "nights" | "room" | "other_event" | null
+  /** Nights that they hold and do not need. */
+  readonly spare: number
+}
+
+export type Situation = {
+  /** By participation id, in the order of the list. */
+  readonly lodgers: ReadonlyMap<string, Lodger>
+  readonly rooms: readonly (HotelRoom & GuestRoom)[]
+  readonly tonight: string
+}
+
+/** Nights that have passed stay as they were, unless the office has entered others. */
+function wantedNights(need: Need | null, stay: Stay | null, tonight: string): Nights | null {
+  if (need?.source === "entered") return need
+  if (stay && stay.arrivesOn < tonight) {
+    const slept = stay.leavesOn < tonight ? stay.leavesOn : tonight
+    return { arrivesOn: stay.arrivesOn, leavesOn: need && need.leavesOn > tonight ? need.leavesOn : slept }
+  }
+  return need && need.arrivesOn < tonight && tonight < need.leavesOn ? { ...need, arrivesOn: tonight } : need
+}
+
+function lackOf(wanted: Guest, stay: Stay | null, room: GuestRoom | undefined): Lodger["lack"] {
+  if (!stay || !room) return "no_bed"
+  if (wanted.arrivesOn < stay.arrivesOn || wanted.leavesOn > stay.leavesOn) return "nights"
+  if (room.taken?.some((nights) => shareNight(nights, wanted))) return "other_event"
+  const sharesWrongly = stay.sharesAs !== null && (wanted.single || stay.sharesAs !== wanted.sex)
+  return sharesWrongly || (wanted.stepFree && !room.stepFree) ? "room" : null
+}
+
+function spareOf(wanted: Nights | null, stay: Stay): number {
+  if (!wanted || !shareNight(wanted, stay)) return nightCount(stay)
+  const before = nightCount({ arrivesOn: stay.arrivesOn, leavesOn: wanted.arrivesOn })
+  return Math.max(0, before) + Math.max(0, nightCount({ arrivesOn: wanted.leavesOn, leavesOn: stay.leavesOn }))
+}
+
+/** Holds what everybody has against what they need. */
+export function situationOf(lodging: Lodging, participants: readonly Participant[], tonight: string): Situation {
+  const taken = groupedBy(lodging.taken, ({ roomId }) => roomId)
+  const rooms = lodging.rooms.map((room) => ({ ...room, taken: taken.get(room.id) }))
+  const roomOf = new Map(rooms.map((room) => [room.id, room]))
+  const needs = new Map(lodging.needs.map((need) => [need.participationId, need]))
+  const stays = new Map(lodging.stays.map((stay) => [stay.participationId, stay]))
+  const lodgers = new Map<string, Lodger>()
+  for (const person of participants) {
+    const need = needs.get(person.id) ?? null
+    const stay = stays.get(person.id) ?? null
+    if (!need && !stay) continue
+    const guest = (
+      { arrivesOn, leavesOn }: Nights,
+      sex: Guest["sex"],
+      single: boolean,
+      hold: Guest["hold"],
+    ): Guest => ({
+      id: person.id,
+      group: person.groupId ?? person.category,
+      stepFree: need?.stepFree ?? false,
+      roomId: stay?.roomId,
+      arrivesOn,
+      leavesOn,
+      sex,
+      single,
+      hold,
+    })
+    const fixed = stay && (stay.pinned || stay.arrivesOn < tonight) ? "fixed" : undefined
+    const current = stay && guest(stay, stay.sharesAs, stay.sharesAs === null, fixed)
+    const nights = wantedNights(need, stay, tonight)
+    const asked =
+      nights &&
+      (need
+        ? guest(nights, person.sex, need.single, fixed)
+        : current && guest(nights, current.sex, current.single, fixed))
+    const lack = asked && lackOf(asked, stay, roomOf.get(stay?.roomId ?? ""))
+    const wanted: Guest | null = asked && lack ? { ...asked, hold: "changed" } : asked
+    lodgers.set(person.id, { person, need, stay, wanted, current, lack, spare: stay ? spareOf(wanted, stay) : 0 })
+  }
+  return { lodgers, rooms, tonight }
+}
+
+/** Those who lack something for a night that has not passed. */
+export const lacking = ({ lodgers, tonight }: Situation): Lodger[] =>
+  [...lodgers.values()].filter(({ lack, wanted }) => lack && wanted && wanted.leavesOn > tonight)
+
+/** Those who hold more nights than they need, and lack none. */
+export const leftBehind = ({ lodgers }: Situation): Lodger[] =>
+  [...lodgers.values()].filter(({ spare, lack }) => spare > 0 && lack !== "nights")
+
+/** Everybody who has a bed, as they have it. */
+export const heldGuests = ({ lodgers }: Situation): Guest[] =>
+  [...lodgers.values()].map(({ current }) => current).filter((guest) => guest !== null)
+
+export const placementOf = (guest: Guest, roomId: string, pinned: boolean): Placement => ({
+  roomId,
+  arrivesOn: guest.arrivesOn,
+  leavesOn: guest.leavesOn,
+  sharesAs: guest.single ? null : guest.sex,
+  pinned,
+})
+
+/** New stays by participation id. Null: no bed. */
+export type StayChanges = ReadonlyMap<string, Placement | null>
+
+/** Gives up the nights that these people hold and do not need. */
+export const releasesOf = (lodgers: readonly Lodger[]): StayChanges =>
+  new Map(
+    lodgers.map(({ person, wanted, current, stay }) => [
+      person.id,
+      wanted && current && stay
+        ? placementOf({ ...current, arrivesOn: wanted.arrivesOn, leavesOn: wanted.leavesOn }, stay.roomId, stay.pinned)
+        : null,
+    ]),
+  )
+
+const wishOf = (guest?: Guest | null): string =>
+  guest ? [guest.arrivesOn, guest.leavesOn, guest.sex, guest.single, guest.stepFree].join() : ""
+
+/** Those who should have something else afterwards than before. */
+export const changedLodgers = (before: Situation, after: Situation): Lodger[] =>
+  [...after.lodgers.values()].filter(
+    ({ person, wanted }) => wishOf(wanted) !== wishOf(before.lodgers.get(person.id)?.wanted),
+  )

@@ -1,0 +1,133 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { CATEGORIES } from "@/lib/core/people/schema/fields"
+import { NIGHT_ENDS } from "../rules/arrival"
+import { hindranceOf } from "../rules/fit"
+import { DAYS_AROUND, isNearEvent } from "../rules/needs"
+import { nightCount } from "../rules/nights"
+import { changedLodgers, heldGuests, placementOf } from "../rules/situation"
+import { type EnteredNeed, MOST_NIGHTS, type Nights } from "../schema"
+import type { endGroupNeedAsk, groupNeedAsk, Placement, saveNeedAsk, singleRuleAsk } from "../schema/asks"
+import { auditLodging, inLodging, type LodgingWriting, type OpenLodging, openLodging } from "./open"
+import { writeSexes, writeStays } from "./write"
+
+/** Refusals: stay_ends_first, stay_far_from_event. */
+export function checkNights(nights: Nights, event: EventHead): Outcome<Nights> {
+  if (nights.leavesOn <= nights.arrivesOn) return refuse({ code: "stay_ends_first", input: "leavesOn" })
+  return isNearEvent(nights, event) && nightCount(nights) <= MOST_NIGHTS
+    ? accept(nights)
+    : refuse({ code: "stay_far_from_event", days: DAYS_AROUND, input: "arrivesOn" })
+}
+
+export async function writeNeeds({ tx }: LodgingWriting, needs: readonly EnteredNeed[]): Promise<void> {
+  if (needs.length === 0) return
+  await tx.bedNeed.deleteMany({ where: { participationId: { in: needs.map((need) => need.participationId) } } })
+  await tx.bedNeed.createMany({ data: [...needs] })
+}
+
+/** Lets the beds follow the needs that have changed since `before`, as far as nobody has to change rooms. */
+export async function followNeeds(before: OpenLodging): Promise<Outcome<null>> {
+  const open = await openLodging(before)
+  const inRoom = groupedBy(heldGuests(open.situation), ({ roomId }) => roomId)
+  const changes = new Map<string, Placement | null>()
+  for (const { person, wanted, stay } of changedLodgers(before.situation, open.situation)) {
+    const room = stay && open.situation.rooms.find(({ id }) => id === stay.roomId)
+    if (!stay || !room) continue
+    const others = (inRoom.get(room.id) ?? []).filter(({ id }) => id !== person.id)
+    if (wanted && hindranceOf(wanted, room, others)) continue
+    changes.set(person.id, wanted && placementOf(wanted, room.id, stay.pinned))
+    inRoom.set(room.id, wanted ? [...others, wanted] : others)
+  }
+  const written = await writeStays(open, changes)
+  return written.ok ? accept(null) : written
+}
+
+function nightsAsked(
+  { arrivesOn, arrivesAt, leavesOn }: z.output<typeof saveNeedAsk>,
+  event: EventHead,
+): Outcome<Nights> {
+  if (arrivesOn === "" || leavesOn === "")
+    return refuse({ code: "bad_input", fields: [arrivesOn === "" ? "arrivesOn" : "leavesOn"] })
+  const isEarly = arrivesAt !== "" && Number(arrivesAt.slice(0, 2)) < NIGHT_ENDS
+  return checkNights({ arrivesOn: isEarly ? dayAfter(arrivesOn, -1) : arrivesOn, leavesOn }, event)
+}
+
+/** Enters what one person needs. Refusals: no_such_person, and those of `checkNights`. */
+export const saveNeed = (actor: Actor, ask: z.output<typeof saveNeedAsk>, now: Date) =>
+  inLodging<null>(actor, ask.eventId, now, async (open) => {
+    const { participationId, how } = ask
+    const person = open.lodging.participants.find(({ id }) => id === participationId)
+    if (!person) return refuse({ code: "no_such_person" })
+    const nights = how === "bed" ? nightsAsked(ask, open.event) : accept({ arrivesOn: null, leavesOn: null })
+    if (!nights.ok) return nights
+    const single = ask.single === "" ? null : ask.single === "yes"
+    if (how === "usual") await open.tx.bedNeed.deleteMany({ where: { participationId } })
+    else await writeNeeds(open, [{ participationId, ...nights.value, single, stepFree: ask.stepFree }])
+    if (ask.sex !== "") await writeSexes(open, [[participationId, ask.sex]])
+    const old = open.situation.lodgers.get(participationId)?.need
+    await writeAudit(open.tx, actor, {
+      eventId: ask.eventId,
+      action: "lodging.need",
+      subject: { kind: "participation", id: participationId, title: person.name },
+      before: old && { startsOn: old.arrivesOn, endsOn: old.leavesOn },
+      after: { startsOn: nights.value.arrivesOn, endsOn: nights.value.leavesOn },
+    })
+    return followNeeds(open)
+  })
+
+/** A delegation by its id, or a category by its code. */
+async function groupNamed({ tx, event }: LodgingWriting, group: string) {
+  const category = CATEGORIES.find((code) => code === group)
+  if (category) return { where: { eventId: event.id, category }, shown: { category } }
+  const found = await tx.group.findFirst({ where: { id: group, eventId: event.id } })
+  return found && { where: { eventId: event.id, groupId: found.id }, shown: { groupName: found.name } }
+}
+
+/** Enters the nights of whole delegations or categories. Refusals: no_such_group, and those of `checkNights`. */
+export const saveGroupNeed = (actor: Actor, { eventId, groups, ...asked }: z.output<typeof groupNeedAsk>, now: Date) =>
+  inLodging<null>(actor, eventId, now, async (open) => {
+    const nights = checkNights(asked, open.event)
+    if (!nights.ok) return nights
+    for (const key of groups) {
+      const group = await groupNamed(open, key)
+      if (!group) return refuse({ code: "no_such_group" })
+      await open.tx.groupBedNeed.deleteMany({ where: group.where })
+      await open.tx.groupBedNeed.create({ data: { ...group.where, ...nights.value } })
+      const after = { ...group.shown, startsOn: asked.arrivesOn, endsOn: asked.leavesOn }
+      await auditLodging(open, "lodging.group_need", open.event.title, { after })
+    }
+    return followNeeds(open)
+  })
+
+export const endGroupNeed = (actor: Actor, ask: z.output<typeof endGroupNeedAsk>, now: Date) =>
+  inLodging<null>(actor, ask.eventId, now, async (open) => {
+    const group = await groupNamed(open, ask.group)
+    if (!group) return refuse({ code: "no_such_group" })
+    const { count } = await open.tx.groupBedNeed.deleteMany({ where: group.where })
+    if (count > 0) await auditLodging(open, "lodging.end_group_need", open.event.title, { before: group.shown })
+    return followNeeds(open)
+  })
+
+export const saveSingleRule = (
+  actor: Actor,
+  { eventId, upToRank, titles }: z.output<typeof singleRuleAsk>,
+  now: Date,
+) =>
+  inLodging<null>(actor, eventId, now, async (open) => {
+    const data = {
+      upToRank,
+      titles: [...new Set(titles.flatMap((title) => title.split(/[，,；;\s]/u)))].filter(Boolean),
+    }
+    await open.tx.singleRoomRule.upsert({ where: { eventId }, create: { eventId, ...data }, update: data })
+    const old = open.lodging.wishes.rule
+    await auditLodging(open, "lodging.single_rule", open.event.title, {
+      before: { rank: old.upToRank, post: [...old.titles] },
+      after: { rank: upToRank, post: data.titles },
+    })
+    return followNeeds(open)
+  })

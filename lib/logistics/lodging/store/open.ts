@@ -1,0 +1,39 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
+import { lockDraft } from "@/lib/core/events/store/draft"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { type LodgingState, lodgingState } from "../queries/desk"
+
+/** A transaction in which the event is locked, and the actor's right has been checked. */
+export type LodgingWriting = { readonly tx: Tx; readonly actor: Actor; readonly event: EventHead; readonly now: Date }
+export type OpenLodging = LodgingWriting & LodgingState
+
+/** Reads the lodging anew. Events may share a hotel, so all who write beds take turns until their transactions end. */
+export async function openLodging({ tx, actor, event, now }: LodgingWriting): Promise<OpenLodging> {
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('BED', 0))`
+  return { tx, actor, event, now, ...(await lodgingState(event, now, tx)) }
+}
+
+/** One change of an event's lodging. Refusals: no_such_event, not_allowed, event_archived, and those of `work`. */
+export const inLodging = <T>(
+  actor: Actor,
+  eventId: string,
+  now: Date,
+  work: (open: OpenLodging) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> =>
+  inTransaction<Outcome<T>>(async (tx) => {
+    const locked = await lockDraft(tx, actor, eventId, "logistics")
+    return locked.ok ? work(await openLodging({ tx, actor, event: locked.value.event, now })) : locked
+  })
+
+/** The audit row of a change that is about no single person. */
+export const auditLodging = (
+  { tx, actor, event }: LodgingWriting,
+  action: string,
+  title: string,
+  change: { before?: Prisma.InputJsonValue | null; after?: Prisma.InputJsonValue | null },
+): Promise<void> =>
+  writeAudit(tx, actor, { eventId: event.id, action, subject: { kind: "lodging", id: event.id, title }, ...change })

@@ -1,0 +1,75 @@
+import { z } from "zod"
+import { MOST_FEN } from "@/lib/kernel/money"
+import {
+  cascading,
+  code,
+  contact,
+  day,
+  flag,
+  id,
+  inEvent,
+  label,
+  named,
+  of,
+  perhaps,
+  personal,
+  texts,
+  whole,
+} from "@/lib/kernel/tables/columns"
+import { planTable, recordTable } from "@/lib/kernel/tables/table"
+import { CATEGORIES, SEXES } from "@/lib/core/people/schema/fields"
+import { MOST_BEDS } from "./schema"
+
+const someDay = day(z.iso.date())
+const dayOrNone = day(z.iso.date().nullable().default(null))
+const bedNumber = code(z.int().min(1).max(MOST_BEDS))
+const fen = code(z.int().min(0).max(MOST_FEN).default(0))
+
+export const lodgingTables = {
+  Hotel: planTable(
+    { ...inEvent, name: label(named), address: label(), phone: contact() },
+    { unique: [["eventId", "name"]] },
+  ),
+  HotelRoom: planTable(
+    { id, hotelId: of("Hotel"), floor: label(), number: label(named), beds: bedNumber, stepFree: flag, priceFen: fen },
+    { unique: [["hotelId", "number"]] },
+  ),
+  BedNeed: recordTable(
+    {
+      participationId: of("Participation"),
+      arrivesOn: dayOrNone,
+      leavesOn: dayOrNone,
+      single: code(z.boolean().nullable().default(null)),
+      stepFree: personal(flag.schema),
+    },
+    { key: ["participationId"] },
+  ),
+  GroupBedNeed: planTable(
+    {
+      ...inEvent,
+      groupId: cascading(perhaps("Group")),
+      category: code(z.enum(CATEGORIES).nullable().default(null)),
+      arrivesOn: someDay,
+      leavesOn: someDay,
+    },
+    { unique: [["groupId"], ["eventId", "category"]] },
+  ),
+  SingleRoomRule: planTable({ eventId: of("Event"), upToRank: whole, titles: label(texts) }, { key: ["eventId"] }),
+  Stay: recordTable(
+    {
+      id,
+      participationId: of("Participation"),
+      roomId: of("HotelRoom"),
+      bed: bedNumber,
+      arrivesOn: someDay,
+      leavesOn: someDay,
+      sharesAs: code(z.enum(SEXES).nullable().default(null)),
+      pinned: flag,
+    },
+    { unique: [["participationId"]] },
+  ),
+  HotelBillLine: recordTable(
+    { hotelId: of("Hotel"), night: someDay, rooms: whole, fen },
+    { key: ["hotelId", "night"] },
+  ),
+}

@@ -1,0 +1,86 @@
+import type { BusPart } from "@/lib/logistics/buses/facts"
+import type { EventPart } from "@/lib/core/findings/rules/details"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { LodgingPart, PeoplePart } from "@/lib/logistics/lodging/facts"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import type { Held } from "@/lib/core/presence/rules/scope"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { type CountedSitting, type DinerFacts, type Diners, diners, type Sitting } from "../schema"
+import { countsOf, portionOf } from "./orders"
+import { busDriversAt, lodgedAt, notArrivedAt, onTheRoadAt } from "./whereabouts"
+
+export type MealContext = DinerFacts &
+  EventPart &
+  PeoplePart &
+  LodgingPart &
+  BusPart & { readonly meetings: readonly MeetingPlan[]; readonly rooms: readonly RoomDto[] }
+
+/** Those whom a sitting is for, whether they come or not. */
+function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): Participant[] {
+  const { audience, categories, choices } = sitting
+  const ofMeeting = new Set(audience === "meeting" && meeting ? resolveScope(meeting.scopes, context.participants) : [])
+  const lodged = audience === "lodged" ? lodgedAt(sitting, context.lodging, context.event.zone) : new Set()
+  const inAudience = ({ id, standsForId }: Participant): boolean =>
+    audience === "everybody" ? !standsForId : ofMeeting.has(id) || lodged.has(id)
+  const inCategory = ({ category }: Participant): boolean => categories.length === 0 || categories.includes(category)
+  return context.participants.filter((person) => choices.has(person.id) || (inAudience(person) && inCategory(person)))
+}
+
+/** `whoComes`, which is asked only about those who have asked for leave and their substitutes: a few among thousands. */
+function comingOf(invited: readonly Participant[], presence: Presence, occasion: Held): string[] {
+  const inDoubt = new Set(
+    [...presence.values()].flat().flatMap(({ participationId, substituteId }) => [participationId, substituteId]),
+  )
+  const ids = invited.map(({ id }) => id)
+  return [
+    ...ids.filter((id) => !inDoubt.has(id)),
+    ...whoComes(
+      ids.filter((id) => inDoubt.has(id)),
+      presence,
+      occasion,
+    ),
+  ]
+}
+
+function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: MealContext): Diners {
+  const { buses, event } = context
+  const occasion = { meetingId: sitting.meetingId ?? "", startsAt: fromMinutes(sitting.from) }
+  const allPacked = sitting.style === "packed"
+  const venue = context.rooms.find(({ id }) => id === meeting?.roomId)?.venueName ?? ""
+  const onTheRoad = onTheRoadAt({ ...sitting, place: `${sitting.place} ${venue}` }, buses)
+  const notArrived = notArrivedAt(sitting, buses)
+  const feedsStaff =
+    sitting.audience === "everybody" && (sitting.categories.length === 0 || sitting.categories.includes("STAFF"))
+  const drivers = busDriversAt(sitting, feedsStaff ? buses.shuttles : [], onTheRoad.busIds, event.zone)
+  const eating = diners.parse({})
+  eating.unlisted = sitting.extra + sitting.extraPacked + drivers.all
+  eating.unlistedPacked = sitting.extraPacked + drivers.packed
+  for (const id of comingOf(invitedTo(sitting, meeting, context), context.presence, occasion)) {
+    const choice = sitting.choices.get(id)
+    if (choice === "skips" || (!choice && notArrived.has(id))) continue
+    const along = context.along.get(id) ?? 0
+    eating[portionOf(context.diets.get(id))].push(id)
+    eating.unlisted += along
+    if (allPacked || choice === "packed" || (!choice && onTheRoad.people.has(id))) {
+      eating.packed.push(id)
+      eating.unlistedPacked += along
+    }
+  }
+  return allPacked ? { ...eating, unlistedPacked: eating.unlisted } : eating
+}
+
+/** The sittings at the times of their meetings, earliest first, each with those who eat at it. */
+export function countSittings(sittings: readonly Sitting[], context: MealContext): CountedSitting[] {
+  return sittings
+    .map((stored): CountedSitting => {
+      const meeting = context.meetings.find(({ id }) => id === stored.meetingId)
+      const sitting = { ...stored, from: meeting?.from ?? stored.from, to: meeting?.to ?? stored.to }
+      const cancelled = meeting?.cancelled ?? false
+      const eating = cancelled ? diners.parse({}) : dinersAt(sitting, meeting, context)
+      return { ...sitting, cancelled, diners: eating, planned: countsOf(eating) }
+    })
+    .sort((a, b) => a.from - b.from)
+}

@@ -1,0 +1,84 @@
+import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { timeOf } from "@/lib/kernel/zoned"
+import type { PeoplePart } from "@/lib/logistics/lodging/facts"
+import type { CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { wordsFor } from "@/lib/platform/messages"
+import type { MealPart } from "../facts"
+import { mealsOf } from "../queries/meals"
+import { differing, sameServing, servingsOf } from "../rules/orders"
+import { sittingTitle } from "../rules/words"
+import type { CountedSitting } from "../schema"
+import { amendOrders } from "./orders"
+import { writeChoices } from "./people"
+
+const say = wordsOf("meals")
+
+/** The sittings that were ordered without this person, or with something else for them. */
+const missedBy = (id: string, sittings: readonly CountedSitting[]): CountedSitting[] =>
+  sittings.filter(({ diners, ordered }) => {
+    const serving = servingsOf(diners).get(id)
+    return ordered && serving && !sameServing(serving, servingsOf(ordered).get(id))
+  })
+
+function read({ locale, now, day, event }: CoverageAsk, { meals, presence }: MealPart & PeoplePart): Covered {
+  const t = wordsFor(locale, "meals")
+  const isToCome = ({ from }: CountedSitting): boolean => from > toMinutes(now)
+  const shown = meals.sittings.filter((sitting) => !day || overlaps(sitting, day))
+  const coming = shown.filter(isToCome)
+  const eatenBy = (id: string): CountedSitting[] => shown.filter(({ diners }) => servingsOf(diners).has(id))
+  const needless = coming.flatMap(({ diners, ordered }) =>
+    ordered ? differing(ordered, diners).filter((id) => presence.has(id) && !servingsOf(diners).has(id)) : [],
+  )
+  return {
+    coverOf: (id) => (missedBy(id, coming).length > 0 ? "hole" : eatenBy(id).length > 0 ? "has" : "none"),
+    textOf: (id) => (missedBy(id, coming).length > 0 ? t("cover.hole") : t("cover.has", { count: eatenBy(id).length })),
+    fillings(id) {
+      const missed = missedBy(id, meals.sittings.filter(isToCome))
+      const [first] = missed
+      if (!first) return []
+      const values = (language: Locale) => ({
+        count: missed.length,
+        first:
+          `${sittingTitle(first, event.zone, language)} ${timeOf(fromMinutes(first.from), event.zone)} ${first.place}`.trim(),
+      })
+      return [
+        {
+          key: "eats",
+          words: say((words, language) => words("cover.adds", values(language))),
+          because: say((words) => words("cover.because")),
+          fen: missed.reduce(
+            (sum, { ordered, priceFen }) => sum + (ordered && servingsOf(ordered).has(id) ? 0 : priceFen),
+            0,
+          ),
+        },
+        { key: "skips", words: say((words, language) => words("cover.skips", values(language))) },
+      ]
+    },
+    ...(needless.length > 0 && {
+      leftBehind: { ids: [...new Set(needless)], text: t("cover.left", { count: needless.length }) },
+    }),
+  }
+}
+
+/** Counts follow presence by themselves. A hole is a meal that the kitchen was told of without this person. */
+export const coverage: readonly CoverageColumn[] = [
+  {
+    key: "meals",
+    order: 70,
+    area: "logistics",
+    page: "meals",
+    label: (locale) => wordsFor(locale, "meals")("title"),
+    read,
+    async fill(writing, id, key) {
+      const { sittings } = await mealsOf(writing.event, writing.tx)
+      const missed = missedBy(id, sittings).filter(({ from }) => from > toMinutes(writing.now))
+      if (missed.length === 0 || !["eats", "skips"].includes(key)) return refuse({ code: "changed_meanwhile" })
+      if (key === "skips") await writeChoices(writing, missed, [id], key)
+      return accept(await amendOrders(writing, [id]))
+    },
+    release: async (writing, ids) => accept(await amendOrders(writing, ids, { onlyAbsent: true })),
+  },
+]

@@ -1,0 +1,183 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { mayPlanLogistics } from "@/lib/logistics/buses/policy"
+import { isAroundEvent } from "@/lib/logistics/buses/rules/read-arrival"
+import type { EventHead } from "@/lib/core/events/schema"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Interval, interval, overlaps, toMinutes } from "@/lib/kernel/interval"
+import { fenOf } from "@/lib/kernel/money"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { instantOf } from "@/lib/kernel/zoned"
+import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import type { Writing } from "@/lib/core/contracts/change"
+import { type EventMeals, mealsOf } from "../queries/meals"
+import { storedWaves, wavesOf } from "../rules/waves"
+import type { CountedSitting } from "../schema"
+import { MOST_SITTINGS, type oneSittingAsk, type planMealsAsk, type saveSittingAsk } from "../schema/asks"
+import { sittingSubject, writeSitting } from "./write"
+
+/** Ten thousand yuan for one meal is a slip of the finger. */
+const MOST_PRICE = 1_000_000
+
+/** Runs `work` on the meals of an event in one transaction. Refuses as `lockForDay`. */
+export const inMeals = <T>(
+  actor: UserActor,
+  eventId: string,
+  now: Date,
+  work: (writing: Writing, meals: EventMeals) => Promise<Outcome<T>>,
+) =>
+  inEventAs(actor, eventId, mayPlanLogistics, async (tx, event) =>
+    work({ tx, actor, event, now }, await mealsOf(event, tx)),
+  )
+
+/** The same for one sitting. Refuses no_such_sitting. */
+export const inSitting = <T>(
+  actor: UserActor,
+  { eventId, sittingId }: z.output<typeof oneSittingAsk>,
+  now: Date,
+  work: (writing: Writing, sitting: CountedSitting, meals: EventMeals) => Promise<Outcome<T>>,
+) =>
+  inMeals<T>(actor, eventId, now, async (writing, meals) => {
+    const sitting = meals.sittings.find(({ id }) => id === sittingId)
+    return sitting ? work(writing, sitting, meals) : refuse({ code: "no_such_sitting" })
+  })
+
+function priceOf(typed: string, input: string): Outcome<number> {
+  const fen = typed === "" ? 0 : fenOf(typed)
+  return fen === null || fen < 0 || fen >= MOST_PRICE ? refuse({ code: "meal_price_wrong", input }) : accept(fen)
+}
+
+/** `inputs`: the fields of the day and of the end, for a refusal. */
+function hoursOf(
+  event: EventHead,
+  day: string,
+  clocks: Record<"from" | "to", string>,
+  inputs: Record<"day" | "to", string>,
+): Outcome<Interval> {
+  const from = instantOf(day, clocks.from, event.zone)
+  const to = instantOf(day, clocks.to, event.zone)
+  if (!from || !to) return refuse({ code: "meal_needs_time", input: day === "" ? inputs.day : inputs.to })
+  const hours = interval(toMinutes(from), toMinutes(to))
+  if (!hours) return refuse({ code: "ends_before_start", input: inputs.to })
+  // Guests leave after breakfast on the day after.
+  const isAround = isAroundEvent(hours.from, { ...event, endsOn: dayAfter(event.endsOn, 1) })
+  return isAround ? accept(hours) : refuse({ code: "meal_outside_event", input: inputs.day })
+}
+
+/** Stores the waves of these sittings as they come out today. */
+async function keepWaves({ tx, event }: Writing, ids: readonly string[]): Promise<void> {
+  const { sittings, context } = await mealsOf(event, tx)
+  for (const sitting of sittings.filter(({ id }) => ids.includes(id)))
+    await tx.sitting.update({
+      where: { id: sitting.id },
+      data: { waves: storedWaves(wavesOf(sitting, context.participants)) },
+    })
+}
+
+/**
+ * Adds or changes a sitting. Its waves are made anew when their size or its audience changes. Refusals: changed_meanwhile,
+ * no_such_meeting, meeting_has_sitting, meal_needs_meeting, meal_needs_time, ends_before_start, meal_outside_event, meal_price_wrong,
+ * sitting_twice, too_many_records.
+ */
+export const saveSitting = (actor: UserActor, ask: z.output<typeof saveSittingAsk>, now: Date) =>
+  inMeals<{ id: string }>(actor, ask.eventId, now, async (writing, { sittings, context }) => {
+    const before = sittings.find(({ id }) => id === ask.sittingId)
+    if (ask.sittingId && before?.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    const others = sittings.filter((other) => other !== before)
+    if (others.length >= MOST_SITTINGS) return refuse({ code: "too_many_records", most: MOST_SITTINGS })
+    const meeting = context.meetings.find(({ id }) => id === ask.meetingId)
+    if (ask.meetingId && !meeting) return refuse({ code: "no_such_meeting", input: "meetingId" })
+    if (meeting && others.some(({ meetingId }) => meetingId === meeting.id))
+      return refuse({ code: "meeting_has_sitting", input: "meetingId" })
+    if (ask.audience === "meeting" && !meeting) return refuse({ code: "meal_needs_meeting", input: "meetingId" })
+    const scheduled = meeting?.from != null && meeting.to !== null ? interval(meeting.from, meeting.to) : null
+    const hours = scheduled ? accept(scheduled) : hoursOf(writing.event, ask.day, ask, { day: "day", to: "to" })
+    if (!hours.ok) return hours
+    const price = priceOf(ask.price, "price")
+    if (!price.ok) return price
+    if (others.some((other) => other.name === ask.name && other.place === ask.place && overlaps(other, hours.value)))
+      return refuse({ code: "sitting_twice", input: "name" })
+    const keepsWaves =
+      before?.waveSize === ask.waveSize &&
+      before.audience === ask.audience &&
+      `${before.categories}` === `${ask.categories}`
+    const id = await writeSitting(writing, ask.sittingId, {
+      ...pick(ask, [
+        "name",
+        "place",
+        "meetingId",
+        "style",
+        "audience",
+        "categories",
+        "extra",
+        "extraPacked",
+        "waveSize",
+        "note",
+      ]),
+      ...hours.value,
+      priceFen: price.value,
+      waves: keepsWaves ? before.waves : [],
+    })
+    await keepWaves(writing, [id])
+    return accept({ id })
+  })
+
+/**
+ * Adds buffets for a span of days. A meal that a day has already is left out, and one that is in the schedule takes that meeting's time.
+ * Refusals: meals_none_new, and those of a sitting's time and price.
+ */
+export const planMeals = (actor: UserActor, ask: z.output<typeof planMealsAsk>, now: Date) =>
+  inMeals<{ count: number }>(actor, ask.eventId, now, async (writing, { sittings, context }) => {
+    if (ask.lastDay < ask.firstDay) return refuse({ code: "ends_before_start", input: "lastDay" })
+    const linked = new Set(sittings.map(({ meetingId }) => meetingId))
+    const inSchedule = scheduledOf(context.meetings).filter(({ kind }) => kindRules(kind).meal === "isMeal")
+    const ids: string[] = []
+    for (let day = ask.firstDay; day <= ask.lastDay; day = dayAfter(day, 1))
+      for (const [at, meal] of ask.meals.entries()) {
+        if (!meal.wanted) continue
+        const hours = hoursOf(writing.event, day, meal, {
+          day: day === ask.firstDay ? "firstDay" : "lastDay",
+          to: `meals.${at}.to`,
+        })
+        if (!hours.ok) return hours
+        const price = priceOf(meal.price, `meals.${at}.price`)
+        if (!price.ok) return price
+        if (
+          sittings.some(
+            (other) => other.name === meal.name && other.place === ask.place && overlaps(other, hours.value),
+          )
+        )
+          continue
+        if (sittings.length + ids.length >= MOST_SITTINGS)
+          return refuse({ code: "too_many_records", most: MOST_SITTINGS })
+        const [meeting, second] = inSchedule.filter((other) => !linked.has(other.id) && overlaps(other, hours.value))
+        const meetingId = meeting && !second ? meeting.id : null
+        linked.add(meetingId)
+        const plan = {
+          ...pick(ask, ["place", "waveSize", "categories"]),
+          ...pick(meal, ["name", "audience"]),
+          meetingId,
+        }
+        ids.push(await writeSitting(writing, null, { ...plan, ...hours.value, priceFen: price.value }))
+      }
+    if (ids.length === 0) return refuse({ code: "meals_none_new" })
+    await keepWaves(writing, ids)
+    return accept({ count: ids.length })
+  })
+
+/** Refuses sitting_served: the settlement of costs rests on that number. */
+export const removeSitting = (actor: UserActor, ask: z.output<typeof oneSittingAsk>, now: Date) =>
+  inSitting<null>(actor, ask, now, async ({ tx, event }, sitting) => {
+    if (sitting.served !== null) return refuse({ code: "sitting_served" })
+    await tx.sitting.delete({ where: { id: sitting.id } })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "meal.delete",
+      subject: sittingSubject(sitting, event.zone),
+    })
+    return accept(null)
+  })

@@ -1,0 +1,61 @@
+import { z } from "zod"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { visitState } from "../rules/approval"
+import { APPROVAL_STATES, SIDES, VISIT_KINDS, type VisitKind, type VisitState } from "../schema"
+
+export type VisitLine = {
+  id: string
+  title: string
+  kind: VisitKind
+  startsOn: string
+  endsOn: string
+  visitors: number
+  handlerName: string
+  state: VisitState
+}
+
+const PAGE = 30
+const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
+const CLOSED: Prisma.VisitWhereInput = { OR: [{ cancelledAt: { not: null } }, { event: SETTLED }] }
+
+/** One page of the actor's visits: the open ones by their first day, or the settled and cancelled ones, the latest first. */
+export async function visitList(
+  actor: Actor,
+  which: "open" | "closed",
+  page: number,
+): Promise<{ lines: VisitLine[]; pages: number }> {
+  const where = { event: visibleEvents(actor), AND: which === "open" ? { NOT: CLOSED } : CLOSED }
+  const visiting = { where: { category: { in: [SIDES.guest, SIDES.deputy] } }, select: { id: true } }
+  const [count, rows] = await Promise.all([
+    db().visit.count({ where }),
+    db().visit.findMany({
+      where,
+      include: {
+        event: {
+          select: {
+            title: true,
+            startsOn: true,
+            endsOn: true,
+            participations: visiting,
+            visitApproval: { select: { state: true } },
+            costStatements: { where: { stage: "settlement" }, select: { id: true } },
+          },
+        },
+      },
+      orderBy: [{ event: { startsOn: which === "open" ? "asc" : "desc" } }, { eventId: "asc" }],
+      skip: (page - 1) * PAGE,
+      take: PAGE,
+    }),
+  ])
+  const lines = rows.map(({ eventId: id, kind, handlerName, cancelledAt, event }): VisitLine => {
+    const { title, startsOn, endsOn, participations, visitApproval, costStatements } = event
+    const approval = z.enum(APPROVAL_STATES).optional().parse(visitApproval?.state)
+    const state = visitState({ cancelled: cancelledAt !== null, settled: costStatements.length > 0, approval })
+    const visitors = participations.length
+    return { id, title, kind: z.enum(VISIT_KINDS).parse(kind), startsOn, endsOn, visitors, handlerName, state }
+  })
+  return { lines, pages: Math.ceil(count / PAGE) }
+}

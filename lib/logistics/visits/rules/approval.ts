@@ -1,0 +1,23 @@
+import { officeFenOf } from "@/lib/logistics/costs/rules/sums"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { ApprovalState, Visit, VisitState } from "../schema"
+
+/** What an approval is given for. Trips are priced only afterwards. */
+export const approvedScope = ({ visitors, lines }: Pick<Visit, "visitors" | "lines">) => ({
+  visitors: visitors.length,
+  officeFen: officeFenOf(lines.filter(({ kind }) => kind !== "trips")),
+})
+
+/** Whether more come, or the office pays more, than was approved. */
+export function outgrewApproval(visit: Pick<Visit, "approval" | "visitors" | "lines">): boolean {
+  const { visitors, officeFen } = approvedScope(visit)
+  const { approval } = visit
+  return approval?.state === "approved" && (visitors > approval.visitors || officeFen > approval.officeFen)
+}
+
+/** Changes with the people and every amount, so that nobody approves or settles what they have not seen. */
+export const visitMark = ({ visitors, lines }: Pick<Visit, "visitors" | "lines">): string =>
+  fingerprint(JSON.stringify([visitors.map(({ id }) => id), lines]))
+
+export const visitState = (is: { cancelled: boolean; settled: boolean; approval?: ApprovalState }): VisitState =>
+  is.settled ? "settled" : is.cancelled ? "cancelled" : (is.approval ?? "preparing")

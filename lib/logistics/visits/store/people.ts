@@ -1,0 +1,85 @@
+import type { z } from "zod"
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { PersonValues } from "@/lib/core/people/schema"
+import { addParticipant, patchParticipant } from "@/lib/core/people/store/edit"
+import { removeParticipants } from "@/lib/core/people/store/remove"
+import { pastedPeople } from "../rules/pasted-people"
+import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
+import type { addPeopleAsk, editGuestAsk, visitPersonAsk } from "../schema/asks"
+import { refitRides } from "./logistics"
+import { inVisit, type OpenVisit } from "./open"
+import { setAttendees } from "./programme"
+
+/** Enters somebody as a new person. A guest is never taken for a person of the directory who has the same name and phone. */
+async function enter(open: OpenVisit, side: Side, person: PersonValues): Promise<Outcome<string>> {
+  const { tx, actor, event, visit } = open
+  const { groupName, phone, ...values } = person
+  const eventId = event.id
+  const unit = values.unit || groupName || (side === "guest" ? visit.unit : "")
+  const twin = await tx.participation.count({
+    where: { eventId, person: { name: values.name, unit, post: values.post } },
+  })
+  if (twin > 0) return refuse({ code: "visit_person_listed", name: values.name, input: "names" })
+  const last = await tx.participation.aggregate({ where: { eventId }, _max: { listNumber: true } })
+  const listNumber = (last._max.listNumber ?? 0) + 1
+  const place = { eventId, category: SIDES[side], groupId: "", listNumber }
+  const added = await addParticipant(tx, actor, { ...values, ...place, unit, phone: "" })
+  if (!added.ok) return added
+  const { id } = added.value
+  const completed = phone ? await patchParticipant(tx, actor, { eventId, id, patch: { phone } }) : added
+  return completed.ok ? accept(id) : completed
+}
+
+/** Adds people of the directory, or pasted ones. Refusals: visit_nobody_named, visit_line_unreadable, visit_person_listed. */
+export const addVisitPeople = (actor: UserActor, ask: z.output<typeof addPeopleAsk>, now: Date) =>
+  inVisit(actor, ask.eventId, now, async (open) => {
+    const { tx, visit } = open
+    const { eventId, side, personIds } = ask
+    const visiting: Side = visit.kind === "reception" ? "guest" : "deputy"
+    if ((side !== "host" && side !== visiting) || (side === "guest" && personIds.length > 0))
+      return refuse({ code: "bad_input", fields: ["side"] })
+    const typed = pastedPeople(ask.names)
+    if (!typed.ok) return typed
+    const listed = [...visit.visitors, ...visit.hosts]
+    const count = typed.value.length + personIds.length
+    if (count === 0) return refuse({ code: "visit_nobody_named", input: "names" })
+    if (listed.length + count > MOST_VISIT_PEOPLE) return refuse({ code: "too_many_records", most: MOST_VISIT_PEOPLE })
+    const again = listed.find(({ personId }) => personIds.includes(personId))
+    if (again) return refuse({ code: "visit_person_listed", name: again.name })
+    const people = personIds.map((personId) => ({ personId, category: SIDES[side] }))
+    const enlisted = await enlistPersons(tx, actor, { eventId, people })
+    if (!enlisted.ok) return enlisted
+    const ids = [...enlisted.value.ids.values()]
+    for (const person of typed.value) {
+      const entered = await enter(open, side, person)
+      if (!entered.ok) return entered
+      ids.push(entered.value)
+    }
+    // Only so many hosts may sit at table, so they are chosen there one by one.
+    const joined =
+      side !== "guest" && ask.everywhere ? visit.stops.filter(({ meal }) => !meal || side === "deputy") : []
+    for (const stop of joined) await setAttendees(tx, stop.id, [...stop.attendees.map(({ id }) => id), ...ids])
+    return side === "guest" ? refitRides(open, visit.visitors.length + ids.length) : accept(null)
+  })
+
+export const editGuest = (actor: UserActor, ask: z.output<typeof editGuestAsk>, now: Date) =>
+  inVisit(actor, ask.eventId, now, ({ tx }) => {
+    const { eventId, participationId: id, name, unit, post, sex } = ask
+    return patchParticipant(tx, actor, { eventId, id, patch: { name, unit, post, sex: sex || null } })
+  })
+
+/** Takes somebody off the visit, with their part in the programme, their seat in a car and their bed. A guest's details are deleted. */
+export const removeVisitPerson = (
+  actor: UserActor,
+  { eventId, participationId }: z.output<typeof visitPersonAsk>,
+  now: Date,
+) =>
+  inVisit(actor, eventId, now, async (open) => {
+    const { visitors, hosts } = open.visit
+    const person = [...visitors, ...hosts].find(({ id }) => id === participationId)
+    if (!person) return refuse({ code: "no_such_person" })
+    const refitted = await refitRides(open, visitors.filter((other) => other !== person).length, person.personId)
+    return refitted.ok ? removeParticipants(open.tx, actor, { eventId, ids: [participationId] }) : refitted
+  })

@@ -1,6 +1,0 @@
-import type { PersonalCopy } from "@/lib/nouns/schema/personal-copy"
-
-export const personalCopy: PersonalCopy = {
-  // This is the draft. What is published is in the person's schedule.
-  MeetingScope: null,
-}

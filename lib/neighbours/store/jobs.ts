@@ -1,5 +1,0 @@
-import type { Job } from "@/lib/nouns/schema"
-import { clock } from "@/lib/platform/clock"
-import { fetchDueFeeds } from "./fetch"
-
-export const jobs: readonly Job[] = [{ name: "neighbour_feeds", everySeconds: 60, run: () => fetchDueFeeds(clock.now) }]

@@ -1,4 +1,0 @@
-import type { Job } from "@/lib/nouns/schema"
-import { purgeOutbox } from "./outbox"
-
-export const jobs: readonly Job[] = [{ name: "outbox_purge", everySeconds: 3600, run: purgeOutbox }]

@@ -1,7 +1,0 @@
-import { mayEditArea } from "@/lib/events/policy"
-import type { Membership } from "@/lib/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
-
-/** Those who write the schedule or the notices. */
-export const mayEditWordings = (actor: Actor, membership: Membership): boolean =>
-  mayEditArea(actor, membership, "meetings") || mayEditArea(actor, membership, "notices")

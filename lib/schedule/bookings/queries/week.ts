@@ -1,0 +1,122 @@
+import { maySeeEvent } from "@/lib/core/events/policy"
+import type { Actor } from "@/lib/kernel/actor"
+import { AS_PUBLISHED } from "@/lib/core/holds/schema"
+import { db } from "@/lib/platform/db"
+import { mayReadBookings } from "../policy"
+import type { RoomFacts, Standing } from "../rules/facts"
+import type { BookingDto, RoomEntry } from "../schema"
+import { bookingDtos } from "./dto"
+import { roomFacts } from "./room-facts"
+import { standingHolds } from "./standing"
+
+/** The events whose meetings the actor may read. Meetings of others show only that the room is taken. */
+async function readableEvents(actor: Actor, eventIds: readonly string[]): Promise<Set<string>> {
+  if (maySeeEvent(actor, null)) return new Set(eventIds)
+  const memberships = await db().eventMember.findMany({
+    where: { userId: actor.kind === "user" ? actor.id : "", eventId: { in: [...eventIds] } },
+    select: { eventId: true },
+  })
+  return new Set(memberships.map((row) => row.eventId))
+}
+
+function entryOf(
+  hold: Standing,
+  room: RoomFacts,
+  booking: BookingDto | undefined,
+  readable: ReadonlySet<string>,
+  small: ReadonlySet<string>,
+): RoomEntry {
+  const common = { roomId: hold.roomId, contested: !hold.exclusive }
+  const bare = { setUpMinutes: 0, clearAwayMinutes: 0 }
+  if (hold.cause === "CLOSURE")
+    return {
+      kind: "CLOSURE",
+      id: hold.causeId,
+      ...common,
+      ...bare,
+      title: hold.title,
+      from: hold.from,
+      to: hold.to,
+      eventId: null,
+      booking: null,
+    }
+  const { setUpMinutes, clearAwayMinutes } = room
+  const slot = { from: hold.from + setUpMinutes, to: hold.to - clearAwayMinutes, setUpMinutes, clearAwayMinutes }
+  if (hold.cause === "BOOKING")
+    return {
+      kind: "BOOKING",
+      id: hold.causeId,
+      ...common,
+      ...slot,
+      title: booking?.title ?? "",
+      eventId: null,
+      booking: booking ?? null,
+    }
+  const seen = hold.eventId !== null && readable.has(hold.eventId)
+  return {
+    kind: "MEETING",
+    id: seen ? hold.causeId : hold.id,
+    ...common,
+    ...slot,
+    ...(hold.role === AS_PUBLISHED
+      ? { ...bare, id: hold.id, from: hold.from, to: hold.to, publishedFor: seen ? hold.causeId : "" }
+      : {}),
+    // Like that of a booking, the title of a small meeting is known to the whole office.
+    title: seen || small.has(hold.eventId ?? "") ? hold.title : "",
+    eventId: seen ? hold.eventId : null,
+    ...(seen && small.has(hold.eventId ?? "") ? { smallMeetingId: hold.causeId } : {}),
+    booking: null,
+  }
+}
+
+/** Holds of rooms as entries this actor may see. */
+async function entriesOf(actor: Actor, holds: readonly Standing[]): Promise<RoomEntry[]> {
+  const bookingIds = holds.flatMap((hold) => (hold.cause === "BOOKING" ? hold.causeId : []))
+  const eventIds = holds.flatMap((hold) => hold.eventId ?? [])
+  const [rooms, bookings, readable, smallEvents] = await Promise.all([
+    roomFacts(holds.map((hold) => hold.roomId)),
+    bookingDtos(actor, { id: { in: bookingIds } }, { take: bookingIds.length }),
+    readableEvents(actor, eventIds),
+    eventIds.length === 0
+      ? []
+      : db().event.findMany({ where: { id: { in: eventIds }, kind: "meeting" }, select: { id: true } }),
+  ])
+  const small = new Set(smallEvents.map(({ id }) => id))
+  const byId = new Map(bookings.map((booking) => [booking.id, booking]))
+  return holds.flatMap((hold) => {
+    const room = rooms.get(hold.roomId)
+    return room ? entryOf(hold, room, byId.get(hold.causeId), readable, small) : []
+  })
+}
+
+/**
+ * Everything in these rooms between two instants (minutes since the epoch, including set-up and clear-away), by time:
+ * bookings, meetings of events, closures. Titles the actor may not read are "" (confidential bookings of others,
+ * meetings of other events). `roomIds` undefined = all rooms. Empty for delegates.
+ */
+export async function roomsWeek(
+  actor: Actor,
+  from: number,
+  to: number,
+  roomIds?: readonly string[],
+): Promise<RoomEntry[]> {
+  if (!mayReadBookings(actor)) return []
+  const ids = roomIds ?? (await db().room.findMany({ select: { id: true } })).map((room) => room.id)
+  return entriesOf(actor, await standingHolds({ roomIds: ids, from, to }))
+}
+
+export type HitsAsk = { roomId: string; from: number; to: number; bookingId?: string; margins?: boolean }
+
+/**
+ * What is in a room in this period, shown before a closure is saved or a booking is extended. `bookingId`: ignore this
+ * booking. `margins`: include the room's set-up and clear-away time.
+ */
+export async function hitsOf(actor: Actor, ask: HitsAsk): Promise<RoomEntry[]> {
+  if (!mayReadBookings(actor)) return []
+  const room = (await roomFacts([ask.roomId])).get(ask.roomId)
+  if (!room) return []
+  const [before, after] = ask.margins ? [room.setUpMinutes, room.clearAwayMinutes] : [0, 0]
+  const within = { from: ask.from - before, to: ask.to + after }
+  const without = ask.bookingId ? [ask.bookingId] : []
+  return entriesOf(actor, await standingHolds({ roomIds: [room.id], ...within, without }))
+}

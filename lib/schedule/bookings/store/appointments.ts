@@ -1,0 +1,82 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { timeWords } from "@/lib/core/meetings/rules/summary"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { inTransaction } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { mayKeepCalendarOf } from "../queries/person-right"
+import { spokenSlot } from "../rules/slot"
+import type { AppointmentFields, BookingRefusal } from "../schema"
+
+type AppointmentRefusal = BookingRefusal | { readonly code: "no_such_venue" }
+
+/**
+ * Adds an appointment (另有安排) of a person, which counts in every event. It is never refused
+ * because of a conflict; the checks report those. Refusals: no_such_person (also when the actor may not edit this
+ * person), no_such_venue, and those of the slot.
+ */
+export const createAppointment = (
+  actor: Actor,
+  ask: AppointmentFields,
+): Promise<Outcome<{ id: string }, AppointmentRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<{ id: string }, AppointmentRefusal>> => {
+    const person = await tx.person.findUnique({ where: { id: ask.personId }, select: { name: true } })
+    if (!person || !(await mayKeepCalendarOf(actor, ask.personId, tx))) return refuse({ code: "no_such_person" })
+    const { zone } = await officeSettingsOf(tx)
+    const slot = spokenSlot(ask, zone)
+    if (!slot.ok) return slot
+    if (ask.venueId !== null && !(await tx.venue.findUnique({ where: { id: ask.venueId } })))
+      return refuse({ code: "no_such_venue" })
+    const id = newId()
+    const { from, to } = slot.value
+    const { title, note, venueId, tentative, confidential } = ask
+    await tx.occupancy.createMany({
+      data: [
+        {
+          id,
+          causeId: id,
+          cause: "APPOINTMENT",
+          subjectKind: "PERSON",
+          subjectId: ask.personId,
+          exclusive: false,
+          from: fromMinutes(from),
+          to: fromMinutes(to),
+          title,
+          note,
+          venueId,
+          tentative,
+          confidential,
+          createdById: actorId(actor),
+          createdByName: actor.name,
+        },
+      ],
+    })
+    await writeAudit(tx, actor, {
+      action: "appointment.create",
+      subject: { kind: "appointment", id, title: person.name },
+      after: { title: confidential ? "" : title, time: timeWords(from, to, zone), tentative, confidential },
+    })
+    return accept({ id })
+  })
+
+/** Deletes an appointment. Refuses no_such_hold, also when the actor may not edit this person. */
+export const removeAppointment = (actor: Actor, ask: { holdId: string }): Promise<Outcome<null, BookingRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<null, BookingRefusal>> => {
+    const found = await tx.occupancy.findFirst({ where: { id: ask.holdId, cause: "APPOINTMENT" } })
+    if (!found || !(await mayKeepCalendarOf(actor, found.subjectId, tx))) return refuse({ code: "no_such_hold" })
+    const person = await tx.person.findUnique({ where: { id: found.subjectId }, select: { name: true } })
+    const { count } = await tx.occupancy.deleteMany({ where: { id: found.id } })
+    if (count === 0) return refuse({ code: "no_such_hold" })
+    const { zone } = await officeSettingsOf(tx)
+    await writeAudit(tx, actor, {
+      action: "appointment.delete",
+      subject: { kind: "appointment", id: found.id, title: person?.name ?? "" },
+      before: {
+        title: found.confidential ? "" : found.title,
+        time: timeWords(toMinutes(found.from), toMinutes(found.to), zone),
+      },
+    })
+    return accept(null)
+  })

@@ -1,0 +1,78 @@
+import { detailChecks, type EventPart, hitForAll } from "@/lib/core/findings/rules/details"
+import { defineChecks } from "@/lib/core/findings/rules/find"
+import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { findConflicts } from "./rules/conflicts"
+import { curesOf } from "./rules/cures"
+import { unplannedMeals } from "./rules/meals/unplanned"
+import { meetingsIn } from "./rules/meetings-in"
+import { type Prepared, prepare } from "./rules/prepare"
+import { CONFLICT_CHECKS, ruleOf } from "./rules/severity"
+import { findingSentence } from "./rules/words"
+import type { ConflictPlan, Finding } from "./schema"
+
+type Conflicts = { prepared: Prepared; findings: readonly Finding[] }
+const known = new WeakMap<ConflictPlan, Conflicts>()
+
+/** The conflicts of a plan, computed once per plan. */
+export function conflictsOf(plan: ConflictPlan): Conflicts {
+  const before = known.get(plan)
+  if (before) return before
+  const prepared = prepare(plan)
+  const found = { prepared, findings: findConflicts(plan, prepared) }
+  known.set(plan, found)
+  return found
+}
+
+/** What the conflicts that one step solves have in common: a missing list, a room, a day, a meal. A clash stands alone. */
+function causeOf(finding: Finding): string | undefined {
+  const code = ruleOf(finding)
+  if (finding.kind === "day_off") return `${code}:${finding.roomId ?? finding.day}`
+  if (finding.kind === "break_too_short") return `${code}:${finding.meal}`
+  if (CONFLICT_CHECKS[code].part !== "fit") return undefined
+  return "roomId" in finding ? `${code}:${finding.roomId}` : code
+}
+
+/**
+ * The conflicts of a plan as findings. The conflict engine has already applied the chosen severities, so they are also
+ * the upper limit.
+ */
+export const conflictChecks = defineChecks({
+  noun: "occupancy",
+  needs: ["plan"],
+  words: "conflicts",
+  judgeSaving: true,
+  checks: CONFLICT_CHECKS,
+  find: ({ plan }: { plan: ConflictPlan }) => {
+    const { prepared, findings } = conflictsOf(plan)
+    return findings.map((finding) => ({
+      code: ruleOf(finding),
+      key: finding.key,
+      cause: causeOf(finding),
+      meetingIds: [...meetingsIn(finding)].filter((id) => prepared.meetings.has(id)),
+      at: finding.from,
+      sentence: findingSentence(finding, prepared),
+      severity: finding.severity,
+      atMost: finding.severity,
+      cures: () => curesOf(finding, prepared),
+    }))
+  },
+})
+
+/** The sittings of lib/logistics/meals, which need not stand in the schedule. */
+type SittingsPart = { readonly meals?: { readonly sittings: readonly Interval[] } }
+
+export const mealChecks = detailChecks<PlanPart & EventPart & SittingsPart>("occupancy", ["plan", "event"], {
+  meal_not_planned: {
+    severity: "warning",
+    area: "logistics",
+    mendedAt: "meetings",
+    find: ({ plan, event, meals }) =>
+      hitForAll(
+        unplannedMeals(plan.meetings, event)
+          .filter((meal) => !meals?.sittings.some((sitting) => overlaps(sitting, meal)))
+          .map(({ name, from }) => `${dayOf(fromMinutes(from), event.zone)} ${name}`),
+      ),
+  },
+})

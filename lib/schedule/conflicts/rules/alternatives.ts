@@ -1,0 +1,179 @@
+import { DAY } from "@/lib/kernel/day-minutes"
+import { oncePer, Recent } from "@/lib/kernel/recent"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Finding } from "../schema"
+import { isCrowd } from "./crowds"
+import { askOfMeeting } from "./finder/ask"
+import { type Finder, finderFor } from "./finder/finder"
+import { momentOf } from "./finder/moment"
+import type { AgainstReason, RoomFit } from "./finder/reasons"
+import { roomFits } from "./finder/room-fits"
+import { type RoomNature, takenAt } from "./finder/room-nature"
+import { closedAt } from "./finder/room-open"
+import { isPossible, timeReasons } from "./finder/time-reasons"
+import type { Prepared } from "./prepare"
+import { CONFLICT_CHECKS } from "./severity"
+import { wallMinutes } from "./wall-clock"
+
+/** Another room at the same time. `shortBy`: the number of missing seats. `wait`: minutes until the room is free. */
+type RoomAlternative = {
+  kind: "room"
+  meetingId: string
+  roomId: string
+  capacity: number
+  expected: number
+  floor: string
+  sameVenue: boolean
+  sameFloor: boolean
+  shortBy: number
+  wait: number
+}
+/** Another time in the same room. `shift` in minutes, negative = earlier. */
+type TimeAlternative = {
+  kind: "time"
+  meetingId: string
+  roomId: string | null
+  from: number
+  to: number
+  shift: number
+}
+export type Alternative = RoomAlternative | TimeAlternative
+
+const STEP = 5
+/** A meeting moves by a day at most, and what people do a day before and after that bears on ways and meals. */
+const REACH = 3 * DAY
+
+const lastEndOf = oncePer(({ to }: Prepared) => to.reduce((last, end) => Math.max(last, end), Number.NEGATIVE_INFINITY))
+
+/** The meetings of a finding that could move, easiest first: fewer people, not a heading, part of this event. */
+function movable(finding: Finding, prepared: Prepared): string[] {
+  if (finding.kind === "people_unknown" || isCrowd(finding)) return []
+  const ids = finding.kind === "travel_too_short" ? [finding.b, finding.a] : [finding.a, finding.b]
+  const real = ids.filter((id): id is string => id !== null && prepared.meetings.get(id)?.from != null)
+  const firstOnly = finding.kind === "travel_too_short" || finding.kind === "order_broken"
+  if (firstOnly || finding.kind.startsWith("child_")) return real.slice(0, 1)
+  return real.sort((x, y) => prepared.peopleOf(x).length - prepared.peopleOf(y).length)
+}
+
+const amount = <C extends AgainstReason["code"]>(fit: RoomFit, code: C): Extract<AgainstReason, { code: C }> | null =>
+  (fit.against.find((reason) => reason.code === code) as Extract<AgainstReason, { code: C }> | undefined) ?? null
+
+/** Rooms for the meeting at its own time: suitable ones first, then those a few seats short or free a little later. */
+function roomAlternatives(finder: Finder, limit = 3): RoomAlternative[] {
+  const { meetingId, now } = finder.ask
+  if (meetingId === null || now === null) return []
+  const currentRoom = now.roomId === null ? undefined : finder.prepared.rooms.get(now.roomId)
+  return roomFits(finder, now)
+    .filter((fit) => fit.verdict !== "no" && fit.roomId !== now.roomId)
+    .filter((fit) => !fit.against.some(({ code }) => code === "lacks" || code === "no_layout"))
+    .slice(0, limit)
+    .map((fit): RoomAlternative => {
+      const room = finder.prepared.rooms.get(fit.roomId)
+      const sameVenue = room?.venueId === currentRoom?.venueId
+      return {
+        kind: "room",
+        meetingId,
+        roomId: fit.roomId,
+        capacity: fit.capacity,
+        expected: fit.expected,
+        floor: room?.floor ?? "",
+        sameVenue,
+        sameFloor: sameVenue && room?.floor === currentRoom?.floor,
+        shortBy: amount(fit, "too_small")?.short ?? 0,
+        wait: amount(fit, "free_later")?.wait ?? 0,
+      }
+    })
+}
+
+/** True when the meeting's own room and all its people are free at another time. */
+function timeIsFree(finder: Finder, nature: RoomNature | undefined, from: number, to: number): boolean {
+  if (nature && takenAt(nature, from, to) >= 0) return false
+  const venue = nature?.venue ?? -1
+  const presence = finder.presence(from, to, venue)
+  if (presence.busyRequired > 0 || (nature && presence.lateRequired > 0)) return false
+  const moment = momentOf(finder, from, to)
+  if (nature && closedAt(nature.room, moment.wallFrom, moment.wallTo, moment.calendar)) return false
+  return isPossible(timeReasons(finder, moment))
+}
+
+/**
+ * Other times for the meeting in its own room, in steps of five minutes within the hours of the day: the nearest time
+ * of each free period on the same day, or on the adjacent days when there is none. Nearest first. Never takes away a
+ * meal.
+ */
+function timeAlternatives(finder: Finder, limit = 3): TimeAlternative[] {
+  const { meetingId, now } = finder.ask
+  if (meetingId === null || now === null) return []
+  const { prepared } = finder
+  const start = now.from
+  const length = now.to - now.from
+  // The days of the plan, limited to one day before and after the meeting.
+  const first = Math.max(prepared.slots[0]?.from ?? start, start - 1440)
+  const last = Math.min(Math.max(lastEndOf(prepared), now.to), now.to + 1440)
+  const nature = finder.rooms.find(({ room }) => room.id === now.roomId)
+  const free = (shift: number): boolean => {
+    const from = start + shift
+    return from >= first && from + length <= last && timeIsFree(finder, nature, from, from + length)
+  }
+  const shifts: number[] = []
+  for (const direction of [1, -1]) {
+    let before = false
+    for (let steps = 1; steps * STEP <= 1440 && shifts.length < 2 * limit; steps += 1) {
+      const fits = free(direction * steps * STEP)
+      if (fits && !before) shifts.push(direction * steps * STEP)
+      before = fits
+    }
+  }
+  const dayOf = (minutes: number): number => Math.floor(wallMinutes(minutes, prepared.plan.zone) / 1440)
+  const sameDay = shifts.filter((shift) => dayOf(start + shift) === dayOf(start))
+  return (sameDay.length > 0 ? sameDay : shifts)
+    .sort((x, y) => Math.abs(x) - Math.abs(y) || y - x)
+    .slice(0, limit)
+    .map((shift) => ({
+      kind: "time",
+      meetingId,
+      roomId: now.roomId,
+      from: start + shift,
+      to: start + shift + length,
+      shift,
+    }))
+}
+
+const finders = oncePer((_: Prepared) => new Recent<Finder>(200))
+
+/** Cached per meeting, because a meeting may have several findings. */
+function finderOf(meeting: MeetingPlan, prepared: Prepared, otherRooms: boolean): Finder {
+  const known = finders(prepared)
+  const key = `${otherRooms} ${meeting.id}`
+  const within = { from: (meeting.from ?? 0) - REACH, to: (meeting.to ?? 0) + REACH }
+  const own = prepared.rooms.get(meeting.roomId ?? "")
+  const rooms = otherRooms ? prepared.plan.rooms : own ? [own] : []
+  return known.get(key) ?? known.set(key, finderFor(askOfMeeting(meeting, prepared), prepared, { within, rooms }))
+}
+
+/** Yields the alternatives for a finding as they are found, starting with the meeting that is easier to move. */
+function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRooms = true): Generator<Alternative> {
+  const { solvedBy } = CONFLICT_CHECKS[finding.kind]
+  for (const id of movable(finding, prepared)) {
+    const meeting = prepared.meetings.get(id)
+    if (!meeting) continue
+    const finder = finderOf(meeting, prepared, otherRooms)
+    // When both meetings need the same people, another room alone does not help.
+    const sharing = finding.kind === "room_taken" && finding.people.length > 0
+    if (otherRooms && !sharing && solvedBy.includes("room")) yield* roomAlternatives(finder, limit)
+    if (solvedBy.includes("time")) yield* timeAlternatives(finder, limit)
+  }
+}
+
+/**
+ * Alternatives for a finding: the best free rooms and the nearest free times of its meetings, while everything else
+ * stays in place. Suitable rooms come first; others say what is missing. Empty when nothing fits or nothing needs to
+ * move. Without `otherRooms` only times are offered.
+ */
+export const alternatives = (finding: Finding, prepared: Prepared, limit = 3, otherRooms = true): Alternative[] => [
+  ...offersFor(finding, prepared, limit, otherRooms),
+]
+
+/** The first of `alternatives`, without computing the others; null when there is none. */
+export const firstAlternative = (finding: Finding, prepared: Prepared): Alternative | null =>
+  offersFor(finding, prepared, 3).next().value ?? null

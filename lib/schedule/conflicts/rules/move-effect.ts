@@ -1,0 +1,45 @@
+import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { ConflictPlan, Finding } from "../schema"
+import { findConflicts } from "./conflicts"
+import { idsOf, prepare } from "./prepare"
+
+export type MoveEffect = {
+  /** The meetings after the move. */
+  moved: MeetingPlan[]
+  /** Findings that are new or graver after the move. */
+  arising: Finding[]
+  /** Findings that disappear. */
+  solved: Finding[]
+  /** Findings that stay between the same meetings. */
+  remaining: Finding[]
+  /** Participation ids of the people affected. */
+  people: string[]
+}
+
+/** The plan with some meetings replaced. */
+export function planWith(plan: ConflictPlan, moved: readonly MeetingPlan[]): ConflictPlan {
+  const changed = new Map(moved.map((meeting) => [meeting.id, meeting]))
+  return { ...plan, meetings: plan.meetings.map((meeting) => changed.get(meeting.id) ?? meeting) }
+}
+
+/** The effect of a move on the conflicts of a plan and on its people. Pure, so the board can call it while dragging. */
+export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
+  const moved = movedMeetings(plan.meetings, move)
+  const before = prepare(plan)
+  const now = findConflicts(plan, before)
+  const then = findConflicts(planWith(plan, moved))
+  const nowIds = new Set(now.map((finding) => finding.id))
+  const thenIds = new Set(then.map((finding) => finding.id))
+  const numbers = new Set(moved.flatMap((meeting) => Array.from(before.peopleOf(meeting.id))))
+  return {
+    moved,
+    arising: then.filter((finding) => !nowIds.has(finding.id)),
+    solved: now.filter((finding) => !thenIds.has(finding.id)),
+    remaining: then.filter((finding) => nowIds.has(finding.id)),
+    people: idsOf(
+      [...numbers].sort((x, y) => x - y),
+      before.roster,
+    ),
+  }
+}

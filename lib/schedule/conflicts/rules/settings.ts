@@ -1,0 +1,29 @@
+import type { EventSettings } from "@/lib/core/events/schema"
+import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import { type ConflictSettings, FINDING_KINDS, type FindingKind } from "../schema"
+
+type Chosen = Readonly<Record<string, SeverityChoice>>
+
+const isKind = (kind: string): kind is FindingKind => (FINDING_KINDS as readonly string[]).includes(kind)
+
+/** The chosen severities of rules that still exist. */
+const ofKnownKinds = (chosen: Chosen): Partial<Record<FindingKind, SeverityChoice>> =>
+  Object.fromEntries(
+    Object.entries(chosen).filter(([kind, choice]) => isKind(kind) && SEVERITY_CHOICES.includes(choice)),
+  )
+
+/**
+ * The settings of the conflict engine for an event: severities (the event's before the office's), meals, 换届 and the
+ * office's own working days.
+ */
+export const conflictSettings = (
+  event: Pick<EventSettings, "severities" | "meals" | "termChanges">,
+  office: OfficeSettings,
+): ConflictSettings => ({
+  severities: { ...ofKnownKinds(office.severities), ...ofKnownKinds(event.severities) },
+  meals: event.meals,
+  termChanges: event.termChanges,
+  holidays: true,
+  ownDays: office.ownDays,
+})

@@ -1,0 +1,25 @@
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { turned } from "@/lib/core/meetings/rules/changes"
+import { meetingStep } from "@/lib/core/meetings/schema/step"
+import { openMeetings } from "@/lib/core/meetings/store/open"
+import { turnMeetings } from "@/lib/core/meetings/store/turn"
+import { laterEntry } from "@/lib/core/undo-steps/queries/later"
+import type { Turn } from "@/lib/core/undo-steps/store/turn"
+import { changePlan } from "./change-plan"
+
+/** Changes of meetings, judged by the rules that refuse saving. */
+export const turn: Turn = async (tx, actor, step, redo, zone) => {
+  const { eventId, data } = step
+  const { meetings } = meetingStep.open(data)
+  const save = changePlan(async (user: UserActor, _: { eventId: string }) => {
+    const opened = await openMeetings(tx, user, eventId)
+    if (!opened.ok) return opened
+    const changes = redo ? meetings : meetings.map(turned)
+    return turnMeetings(tx, user, opened.value, changes, step.removed, redo ? "meeting.redo" : "meeting.undo")
+  })
+  const saved = await save(actor, { eventId })
+  if (saved.ok) return accept({ revisions: saved.value })
+  const { refusal } = saved
+  return refuse(refusal.code === "changed_since" ? await laterEntry(refusal, step, zone, tx) : refusal)
+}

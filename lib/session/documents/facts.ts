@@ -1,0 +1,62 @@
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import type { itineraryTables } from "@/lib/session/itineraries/tables"
+import { oncePer } from "@/lib/kernel/recent"
+import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
+import type { Rows } from "@/lib/kernel/tables/table"
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { SeatingFacts } from "@/lib/seating/facts"
+import type { PaperFacts } from "./checks"
+import type { DocumentWords } from "./rules/paper"
+import { countedStale, staleAmong, staleSince } from "./rules/printed/outdated"
+import { printedFormat, type StalePrints } from "./schema/printed"
+import type { documentTables } from "./tables"
+
+type Source = Rows<typeof documentTables & typeof itineraryTables>
+const reads = { PrintRecord: "all", PlanVersion: ["number", "publishedAt"] } as const satisfies Reads<Source>
+export type PrintRows = RowsRead<Source, typeof reads>
+/** Only a file's row comes with its plan. */
+type Version = PrintRows["PlanVersion"][number] & { readonly snapshot?: unknown }
+
+/** The Chinese words of documents. */
+export type WordsPart = { readonly documentWords: DocumentWords }
+
+const newestFirst = ({ PrintRecord }: PrintRows): PrintRows["PrintRecord"] =>
+  sortedBy(PrintRecord, ({ createdAt, id }) => [millisecondsOf(createdAt), id]).reverse()
+
+/** The newest version if anything was printed, and older ones from which the schedule and the slips were printed last. */
+export function comparedVersions(rows: PrintRows): Record<"newest" | "schedule" | "slips", Version | undefined> {
+  const records = newestFirst(rows)
+  const newest = records.length > 0 ? sortedBy(rows.PlanVersion, ({ number }) => [number]).at(-1) : undefined
+  const printedFrom = (kind: string): Version | undefined => {
+    const last = records.find((record) => record.kind === kind && record.versionNumber !== null)
+    return rows.PlanVersion.find((version) => version.number === last?.versionNumber && version !== newest)
+  }
+  return { newest, schedule: printedFrom("schedule"), slips: printedFrom("slips") }
+}
+
+const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.open(snapshot))
+
+/** `plans`: those of `comparedVersions` by their numbers. A server keeps them in memory, because each may weigh megabytes. */
+function facts(
+  rows: PrintRows,
+  { releases, documentWords }: SeatingFacts & WordsPart,
+  plans?: ReadonlyMap<number, PlanSnapshot | null>,
+): { prints: readonly StalePrints[]; papers: PaperFacts } {
+  const records = newestFirst(rows).map((row) => ({
+    ...dated(row, "createdAt"),
+    contents: row.contents === null ? null : printedFormat.open(row.contents),
+  }))
+  const planOf = (version: Version): PlanSnapshot => plans?.get(version.number) ?? planInRow(version)
+  const { newest, schedule, slips } = comparedVersions(rows)
+  const published = newest ? { ...dated(newest, "publishedAt"), plan: planOf(newest) } : null
+  const printed = { schedule: schedule ? planOf(schedule) : null, slips: slips ? planOf(slips) : null }
+  const whole = published && staleSince(printed, published.plan, documentWords)
+  const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
+  return {
+    prints: staleAmong(records, published, releases, documentWords).map(countedStale),
+    papers: { withCards: [...new Set(cards)], schedule: whole?.schedule ?? false, slips: whole?.slips.size ?? 0 },
+  }
+}
+
+export const documentFacts = { reads, of: facts }

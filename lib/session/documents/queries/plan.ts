@@ -1,0 +1,58 @@
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db, transaction } from "@/lib/platform/db"
+import { frozenRelease, releaseHeads } from "@/lib/seating/queries/release"
+import { planOfRelease } from "../rules/release-plan"
+import type { DocumentAsk } from "../schema"
+
+export type PlanToPrint = {
+  access: EventAccess
+  plan: PlanSnapshot
+  version: number | null
+  release: { number: number; approved: boolean } | null
+}
+export type PlanRefusal = { readonly code: "no_such_event" } | { readonly code: "no_such_version" }
+
+/**
+ * The plan to print from: a published version as frozen (the newest, or the requested one), a release of one meeting as
+ * frozen, or the current draft. Not found when the actor may not see the event.
+ */
+export async function planToPrint(
+  actor: Actor,
+  eventId: string,
+  wanted: DocumentAsk["version"],
+  meetingId?: string,
+): Promise<Outcome<PlanToPrint, PlanRefusal>> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return refuse({ code: "no_such_event" })
+  if (wanted === "draft") {
+    const plan = await transaction((tx) => draftPlan(tx, access.event), { isolationLevel: "RepeatableRead" })
+    return accept({ access, plan, version: null, release: null })
+  }
+  if (typeof wanted === "object") return releaseToPrint(access, meetingId, wanted.release)
+  const row = await db().planVersion.findFirst({
+    where: { eventId, status: "PUBLISHED", ...(wanted === "latest" ? {} : { number: wanted }) },
+    orderBy: { number: "desc" },
+    select: { number: true, ...PLAN_KEY },
+  })
+  if (!row?.number) return refuse({ code: "no_such_version" })
+  return accept({ access, plan: await storedPlan(db(), row), version: row.number, release: null })
+}
+
+async function releaseToPrint(
+  access: EventAccess,
+  meetingId: string | undefined,
+  number: number,
+): Promise<Outcome<PlanToPrint, PlanRefusal>> {
+  if (meetingId === undefined) return refuse({ code: "no_such_version" })
+  const eventId = access.event.id
+  const head = (await releaseHeads(db(), eventId, meetingId)).find((candidate) => candidate.number === number)
+  const snapshot = head && (await frozenRelease(db(), eventId, meetingId, number))
+  if (!head || !snapshot) return refuse({ code: "no_such_version" })
+  const release = { number, approved: head.status === "APPROVED" }
+  return accept({ access, plan: planOfRelease(snapshot), version: null, release })
+}

@@ -1,0 +1,84 @@
+import type { Locale } from "@/lib/kernel/locale"
+import { db } from "@/lib/platform/db"
+import { printFontCoverage } from "@/lib/platform/fonts"
+import { wordsFor } from "@/lib/platform/messages"
+import { releaseHeads } from "@/lib/seating/queries/release"
+import type { ReleaseHead } from "@/lib/seating/schema/release"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { type ChartAdvice, chartWays } from "../rules/chart/advice"
+import type { Paper } from "../rules/paper"
+import { staleOf } from "../rules/printed/stale"
+import { cardChoices } from "../rules/printed/stale-cards"
+import { translateCards } from "../rules/printed/worded"
+import { type RareName, rareNames } from "../rules/rare-names"
+import { tablePlanDocument } from "../rules/table-plan"
+import type { StaleCards } from "../schema/cards"
+import type { PrintedRecord, StaleSheet } from "../schema/printed"
+import type { PlanToPrint } from "./plan"
+
+export type PrintMeeting = {
+  id: string
+  title: string
+  startsAt: string | null
+  seated: number
+  expected: number
+}
+
+export type PrintSheet = {
+  meeting: PrintMeeting
+  version: number | null
+  release: { number: number; approved: boolean } | null
+  releases: readonly ReleaseHead[]
+  /** The number of assigned seats of this meeting; 0 = only lists can be printed. */
+  seated: number
+  onStage: number
+  /** The parts of the hall that can be printed separately; the stage is "stage". */
+  sections: readonly { area: string; name: string }[]
+  hasTables: boolean
+  /** The possible paper formats of the chart by section ("" = the whole hall), as seen from the hall. */
+  ways: Readonly<Record<string, ChartAdvice[]>>
+  /** Names with characters that the print fonts lack. */
+  rare: readonly RareName[]
+  /** In the reader's language. */
+  cards: StaleCards
+  /** How the existing cards were printed, so that new ones match. */
+  cardChoices: Readonly<Record<string, string>>
+  sheets: readonly StaleSheet[]
+}
+
+/** What can be printed for one meeting, and which of its printed documents are outdated. Callers check permissions. */
+export async function printSheet(
+  { plan, version, release }: PlanToPrint,
+  meeting: PrintMeeting,
+  all: readonly PrintedRecord[],
+  locale: Locale,
+): Promise<PrintSheet> {
+  // The contents of prints are stored in the office's language, whoever prints.
+  const paper: Paper = { plan, version, release, now: new Date(0), locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
+  const records = all.filter((record) => record.meetingId === meeting.id)
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meeting.id)
+  const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const areas = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.area, seat.sectionName]) : [])
+  const sections = areas.size > 1 ? [...areas].map(([area, name]) => ({ area, name })) : []
+  const seats = seating?.seats ?? []
+  const stale = staleOf(paper, meeting.id, records)
+  const shown: Paper = { ...paper, locale, t: wordsFor(locale, "documents") }
+  return {
+    meeting,
+    version,
+    release,
+    releases: await releaseHeads(db(), plan.event.id, meeting.id),
+    seated: seats.length,
+    onStage: seats.filter((seat) => seat.seatId.startsWith("stage/")).length,
+    sections,
+    hasTables: seats.length > 0 && tablePlanDocument(paper, meeting.id) !== null,
+    ways: seats.length === 0 ? {} : waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]),
+    rare: rareNames(paper, meeting.id, printFontCoverage()),
+    cards: translateCards(paper, shown, meeting.id, stale.cards),
+    cardChoices: cardChoices(records),
+    sheets: stale.sheets,
+  }
+}
+
+const waysOf = (paper: Paper, meetingId: string, sections: readonly string[]): Record<string, ChartAdvice[]> =>
+  Object.fromEntries(sections.map((section) => [section, chartWays(paper, meetingId, { view: "hall", section })]))

@@ -1,0 +1,33 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { countedStale, type StaleMeeting, staleAmong } from "../rules/printed/outdated"
+import type { StalePrints } from "../schema/printed"
+import { printedRecords } from "./prints"
+
+/** How many cards and sheets of each meeting are outdated. See staleMeetings. */
+export const stalePrints = async (event: EventHead, tx: Tx = db()): Promise<StalePrints[]> =>
+  (await staleMeetings(event, tx)).map(countedStale)
+
+/** Meetings with outdated prints. Runs one small query when nothing was printed. Callers check permissions. */
+export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: Tx = db()): Promise<StaleMeeting[]> {
+  const groups = await tx.printRecord.groupBy({ by: ["meetingId"], where: { eventId, meetingId: { not: null } } })
+  const meetingIds = groups.flatMap(({ meetingId }) => meetingId ?? [])
+  if (meetingIds.length === 0) return []
+  const records = await printedRecords(eventId, undefined, tx)
+  const published = await tx.planVersion.findFirst({
+    where: { eventId, status: "PUBLISHED" },
+    orderBy: { number: "desc" },
+    select: { number: true, publishedAt: true, ...PLAN_KEY },
+  })
+  const approved = await tx.seatingRelease.findMany({
+    where: { status: "APPROVED", plan: { eventId, meetingId: { in: meetingIds } } },
+    orderBy: [{ planId: "asc" }, { number: "desc" }],
+    distinct: ["planId"],
+    select: { number: true, approvedAt: true, snapshot: true, plan: { select: { meetingId: true } } },
+  })
+  const newest = published && { ...published, plan: await storedPlan(tx, published) }
+  const releases = approved.map(({ plan, ...release }) => ({ ...release, meetingId: plan.meetingId }))
+  return staleAmong(records, newest, releases, wordsFor("zh-CN", "documents"))
+}

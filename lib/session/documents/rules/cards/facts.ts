@@ -1,0 +1,33 @@
+import { postOf } from "@/lib/seating/rules/release/difference"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import type { CardChoice, CardFact } from "../../schema/cards"
+import { groupToldApart, meetingOf, type Paper, peopleById, seatWords } from "../paper"
+
+/** The contents of all cards of one meeting, in walking order; null without seats. */
+export function cardFacts(paper: Paper, meetingId: string, { part, posts }: CardChoice): CardFact[] | null {
+  const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  if (!meetingOf(paper, meetingId) || !seating || !hall) return null
+  const people = peopleById(paper)
+  const taken = new Map(seating.seats.map((seat) => [seat.seatId, seat]))
+  return seatsInWalkingOrder(hallGeometry(hall.description))
+    .filter((place) => part === "all" || (place.area === "stage") === (part === "stage"))
+    .flatMap((place) => {
+      const seat = taken.get(place.id)
+      const person = seat && people.get(seat.participationId)
+      if (!seat || !person) return []
+      const showsPost = posts === "all" || (posts === "guests" && person.category !== "DEPUTY")
+      const group = groupToldApart(paper, person)
+      return [
+        {
+          id: person.id,
+          name: person.name,
+          post: showsPost ? postOf(person) : "",
+          seatId: seat.seatId,
+          seat: seatWords(paper, seat),
+          group,
+        },
+      ]
+    })
+}

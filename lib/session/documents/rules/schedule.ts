@@ -1,0 +1,138 @@
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { dayOf, fullDayLabel, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
+import type { ScheduleDocument, ScheduleRow } from "../schema"
+import { PARTS_OF_DAY } from "../schema/weekly"
+import { ems, POINTS_PER_MM } from "./fit"
+import { headOf, type Paper, placeWords, toldApart } from "./paper"
+import { type Parallel, parallelOf, roomTables } from "./schedule-rooms"
+
+type Tree = { children: Map<string | null, SnapshotMeeting[]>; byId: Map<string, SnapshotMeeting> }
+
+function treeOf(meetings: readonly SnapshotMeeting[]): Tree {
+  const byId = new Map(meetings.map((meeting) => [meeting.id, meeting]))
+  const children: Tree["children"] = new Map()
+  for (const meeting of meetings) {
+    const parent = meeting.parentId !== null && byId.has(meeting.parentId) ? meeting.parentId : null
+    children.set(parent, [...(children.get(parent) ?? []), meeting])
+  }
+  return { children, byId }
+}
+
+const NOON = 12 * 60
+const EVENING = 18 * 60
+
+/** The meetings as listed: with `fold`, parallel ones under one heading are one meeting with the heading's title. */
+function listed(
+  meetings: readonly SnapshotMeeting[],
+  fold: boolean,
+): { meetings: SnapshotMeeting[]; folded: Parallel[] } {
+  if (!fold) return { meetings: [...meetings], folded: [] }
+  const { children } = treeOf(meetings)
+  const folded = meetings
+    .filter((meeting) => meeting.startsAt === null && !meeting.cancelled)
+    .flatMap((heading) =>
+      parallelOf(
+        heading,
+        (children.get(heading.id) ?? []).filter((meeting) => !children.has(meeting.id)),
+      ),
+    )
+  const gone = new Set(folded.flatMap((group) => group.meetings.map((meeting) => meeting.id)))
+  const kept = meetings.filter((meeting) => !gone.has(meeting.id))
+  const headings = new Set(folded.map((group) => group.heading.id))
+  // A heading below which nothing is left stands for itself, at each of its times.
+  const empty = new Set([...headings].filter((id) => !kept.some((meeting) => meeting.parentId === id)))
+  const lines = folded.map(({ heading, meetings: [first] }, index) => ({
+    ...heading,
+    id: `${heading.id} ${index}`,
+    parentId: empty.has(heading.id) ? heading.parentId : heading.id,
+    startsAt: first?.startsAt ?? null,
+    endsAt: first?.endsAt ?? null,
+  }))
+  return { meetings: [...kept.filter((meeting) => !empty.has(meeting.id)), ...lines], folded }
+}
+
+/**
+ * 日程表: one table per day. A meeting inside another one is indented below it. A heading without a time appears on
+ * every day with one of its meetings. Unscheduled meetings come last. `fold`: parallel meetings of delegations are one
+ * line, with their rooms in a table at the end.
+ */
+export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDocument {
+  const { t, plan, locale } = paper
+  const { zone } = plan.event
+  const { meetings, folded } = listed(plan.meetings, fold)
+  const lines = new Set(meetings.filter((meeting) => !plan.meetings.includes(meeting)).map((meeting) => meeting.id))
+  const tree = treeOf(meetings)
+  const partOf = (startsAt: string): string => {
+    const minute = minuteOfDay(new Date(startsAt), zone)
+    return t(`part.${minute < NOON ? "morning" : minute < EVENING ? "afternoon" : "evening"}`)
+  }
+  const dayOfMeeting = (meeting: SnapshotMeeting) =>
+    meeting.startsAt === null ? null : dayOf(new Date(meeting.startsAt), zone)
+
+  const rowOf = (meeting: SnapshotMeeting, depth: number): ScheduleRow => ({
+    part: meeting.startsAt ? partOf(meeting.startsAt) : "",
+    time:
+      meeting.startsAt && meeting.endsAt
+        ? spanLabel(new Date(meeting.startsAt), new Date(meeting.endsAt), zone, locale)
+        : "",
+    depth,
+    title: meeting.cancelled ? t("cancelled", { title: meeting.title }) : meeting.title,
+    place: lines.has(meeting.id) ? t("roomsBelow") : placeWords(paper, meeting.roomId),
+    people: meeting.scopeText,
+    chair:
+      meeting.chairText ||
+      meeting.chair
+        .slice(0, 3)
+        .flatMap((id) => toldApart(paper, id) || [])
+        .join(t("comma")),
+    notes: [
+      ...meeting.agenda.map(({ title, speaker }, index) =>
+        speaker === "" ? `${index + 1}. ${title}` : t("agendaItem", { number: index + 1, title, speaker }),
+      ),
+      ...[meeting.note, meeting.dress].filter((text) => text !== ""),
+    ],
+    cancelled: meeting.cancelled,
+  })
+
+  /** The part of the tree that belongs to one day (null: unscheduled), by time. */
+  const rowsOf = (day: string | null, parent: string | null, depth: number): { at: string; rows: ScheduleRow[] }[] =>
+    (tree.children.get(parent) ?? [])
+      .map((meeting) => {
+        const own = dayOfMeeting(meeting) === day
+        const below = rowsOf(day, meeting.id, 0)
+        const shown = (own && (day !== null || !hasTimes(meeting))) || (below.length > 0 && meeting.startsAt === null)
+        const inner = shown ? rowsOf(day, meeting.id, depth + 1) : rowsOf(day, meeting.id, depth)
+        const at = own ? (meeting.startsAt ?? "") : (inner[0]?.at ?? "")
+        return { at, rows: [...(shown ? [rowOf(meeting, depth)] : []), ...inner.flatMap(({ rows }) => rows)] }
+      })
+      .filter(({ rows }) => rows.length > 0)
+      .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
+
+  function hasTimes(meeting: SnapshotMeeting): boolean {
+    return (tree.children.get(meeting.id) ?? []).some((child) => child.startsAt !== null || hasTimes(child))
+  }
+
+  const days = [...new Set(meetings.map(dayOfMeeting))].filter((day) => day !== null).sort()
+  const tables = days.map((day) => {
+    const noon = instantOf(day, "12:00", zone)
+    return {
+      title: noon ? fullDayLabel(noon, zone, locale) : day,
+      rows: rowsOf(day, null, 0).flatMap(({ rows }) => rows),
+    }
+  })
+  const open = rowsOf(null, null, 0).flatMap(({ rows }) => rows)
+  return {
+    head: headOf(paper, t("title.schedule", { event: plan.event.title }), ""),
+    columns: {
+      time: t("column.time"),
+      title: t("column.meeting"),
+      place: t("column.place"),
+      people: t("column.people"),
+      chair: t("column.chair"),
+    },
+    partWidth: 4 + Math.max(...PARTS_OF_DAY.map((part) => (ems(t(`part.${part}`)) * 9.6) / POINTS_PER_MM)),
+    days: open.length > 0 ? [...tables, { title: t("unscheduled"), rows: open }] : tables,
+    rooms: roomTables(paper, folded),
+    roomsTitle: t("roomsTitle"),
+  }
+}

@@ -1,0 +1,129 @@
+import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { nameOrder } from "@/lib/core/people/rules/name-order"
+import type { Participant } from "@/lib/core/people/schema"
+import type { DocumentAsk, SignInColumn, SignInDocument, SignInSheet } from "../schema"
+import { columnSize } from "./fit"
+import {
+  absencesOf,
+  categoryWords,
+  headOf,
+  meetingOf,
+  type Paper,
+  peopleById,
+  placeWords,
+  seatsOf,
+  seatWords,
+  timeWords,
+} from "./paper"
+
+/** Millimetres of a sheet between its margins, and of the columns with a width of their own. */
+const SHEETS = {
+  portrait: { width: 182, number: 9, name: 29, duty: 15, seat: 21, time: 13, remark: 13 },
+  landscape: { width: 269, number: 11, name: 42, duty: 20, seat: 27, time: 18, remark: 20 },
+} as const
+/** The signature gets more than half of what is left, the post the rest. */
+const SIGNATURE = 0.56
+const INSET = 2.4
+const NAME_SIZE = 11.5
+const POST_SIZE = 8.5
+const SMALL_POST = 7.5
+const LONG_POST = 30
+
+/**
+ * 签到表 of one meeting: one sheet per delegation, then one per other category. Columns in which nobody
+ * has an entry (duty, post, seat) are left out.
+ */
+export function signInDocument(
+  paper: Paper,
+  meetingId: string,
+  turn: DocumentAsk["turn"] = "portrait",
+): SignInDocument | null {
+  const meeting = meetingOf(paper, meetingId)
+  if (!meeting) return null
+  const { t, plan } = paper
+  const people = peopleById(paper)
+  const expected = [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])].flatMap(
+    (id) => people.get(id) ?? [],
+  )
+  const seats = seatsOf(paper, meetingId)
+  const absences = absencesOf(paper, meeting)
+  const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
+    const names = namesBeside(members, postWords)
+    return {
+      title,
+      rows: nameOrder(members, plan.event.settings).map((person, index) => {
+        const seat = seats.get(person.id)
+        const name = names.get(person.id) ?? person.name
+        const post = postWords(person)
+        return {
+          number: index + 1,
+          name,
+          nameSize: columnSize(name, SHEETS[turn].name - INSET, NAME_SIZE),
+          duty: person.duty,
+          post,
+          postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,
+          seat: seat ? seatWords(paper, seat) : "",
+          seatLines: seat ? [seat.section, seatWords(paper, { ...seat, section: "" })].filter(Boolean) : [],
+          remark: absences.remarks.get(person.id) ?? "",
+        }
+      }),
+      total: totalWords(paper, members, absences),
+    }
+  }
+  const delegations = plan.groups.filter((group) => group.kind === "DELEGATION")
+  const grouped = (person: Participant) => delegations.some((group) => group.id === person.groupId)
+  const sheets = [
+    ...delegations.map((group) =>
+      sheetOf(
+        group.name,
+        expected.filter((person) => person.groupId === group.id),
+      ),
+    ),
+    ...(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>
+      sheetOf(
+        categoryWords(paper, category),
+        expected.filter((person) => person.category === category && !grouped(person)),
+      ),
+    ),
+  ].filter((sheet) => sheet.rows.length > 0)
+  if (sheets.length === 0) return null
+  const rows = sheets.flatMap((sheet) => sheet.rows)
+  const filled = { duty: rows.some((row) => row.duty), post: rows.some((row) => row.post), seat: seats.size > 0 }
+  const columns = (["number", "name", "duty", "post", "seat", "signature", "time", "remark"] as const)
+    .filter((kind) => !(kind in filled) || filled[kind as keyof typeof filled])
+    .map((kind) => ({ kind, title: t(`column.${kind}`) }))
+  return {
+    head: headOf(paper, t("title.signIn", { meeting: meeting.title }), plan.event.title),
+    flipped: turn === "landscape",
+    lines: [timeWords(paper, meeting), placeWords(paper, meeting.roomId)].filter((line) => line !== ""),
+    columns,
+    widths: widthsOf(columns, turn),
+    sheets,
+  }
+}
+
+/**
+ * 应到: everybody the meeting is for, also those on leave; a substitute is counted as the person they stand for. The leave
+ * is known, the rest is counted at the door.
+ */
+function totalWords(
+  { t }: Paper,
+  members: readonly Participant[],
+  { onLeave, substitutes }: ReturnType<typeof absencesOf>,
+): string {
+  const count = members.filter((person) => !substitutes.has(person.id)).length
+  const leave = members.filter((person) => onLeave.has(person.id)).length
+  return leave === 0 ? t("signIn.total", { count }) : t("signIn.totalWithLeave", { count, leave })
+}
+
+const postWords = ({ unit, post }: Participant): string => [unit, post].filter((text) => text !== "").join(" ")
+
+function widthsOf(columns: readonly SignInColumn[], turn: DocumentAsk["turn"]): number[] {
+  const { width, ...own } = SHEETS[turn]
+  const fixed = columns.map(({ kind }) => (kind in own ? own[kind as keyof typeof own] : 0))
+  const left = width - fixed.reduce<number>((sum, column) => sum + column, 0)
+  const signature = columns.some(({ kind }) => kind === "post") ? left * SIGNATURE : left
+  return columns.map(({ kind }, at) =>
+    kind === "signature" ? signature : kind === "post" ? left - signature : (fixed[at] ?? 0),
+  )
+}

@@ -1,0 +1,122 @@
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { shortDay, timeOf } from "@/lib/kernel/zoned"
+import { strokeRanks } from "@/lib/seating/rules/name-order"
+import type { SlipsDocument } from "../schema"
+import { ems, fitSize, POINTS_PER_MM } from "./fit"
+import { groupToldApart, headOf, type Paper, seatWords } from "./paper"
+
+/**
+ * The space on a slip in millimetres (templates/slips.typ): for the meetings, which begin higher where no code is
+ * printed, and for the name.
+ */
+const ROOM = { first: 35.5, next: 43 }
+const NAME = { width: 70, height: 6.4 }
+/** The column for title, place and seat. */
+const TITLE = 66
+/** The sizes of the meetings in points, the height of a line and the space below a meeting in ems. */
+const SIZES = [8.5, 8, 7.5] as const
+const LINE = 1.16
+const GAP = 0.12
+
+type Row = SlipsDocument["slips"][number]["rows"][number]
+
+/** In millimetres, never too low: a line of Chinese text may end one character early. */
+function heightOf({ title, place, seat }: Row, size: number): number {
+  const em = size / POINTS_PER_MM
+  const width = TITLE / em - (seat === "" ? 0 : ems(seat) * 1.06 + 0.8) - 1
+  return (Math.ceil((ems(title) + ems(place) * 0.9 + 0.5) / width) * LINE + GAP) * em
+}
+
+/** All meetings in order: on one slip in the largest size in which they fit, or on as many slips as they need. */
+function onSlips(rows: readonly Row[]): { size: number; parts: Row[][] } {
+  const height = (size: number): number => rows.reduce((sum, row) => sum + heightOf(row, size), 0)
+  const size = SIZES.find((candidate) => height(candidate) <= ROOM.first)
+  if (size !== undefined) return { size, parts: [[...rows]] }
+  const parts: Row[][] = [[]]
+  let left = ROOM.first
+  for (const row of rows) {
+    const needed = heightOf(row, SIZES[0])
+    if (needed > left && (parts.at(-1)?.length ?? 0) > 0) {
+      parts.push([])
+      left = ROOM.next
+    }
+    parts.at(-1)?.push(row)
+    left -= needed
+  }
+  return { size: SIZES[0], parts }
+}
+
+/** The people whose slips would differ between two versions; those who are new have none yet. */
+export function changedSlips(before: PlanSnapshot, after: PlanSnapshot): Set<string> {
+  const textsOf = (plan: PlanSnapshot): Map<string, string> => {
+    const itineraries = itinerariesOf(plan)
+    return new Map(
+      plan.people.map(({ id, name, groupName }) => {
+        const entries = (itineraries.get(id) ?? []).filter((entry) => !entry.cancelled)
+        return [
+          id,
+          JSON.stringify([
+            name,
+            groupName,
+            entries.map((entry) => [entry.startsAt, entry.title, entry.room, entry.seat]),
+          ]),
+        ]
+      }),
+    )
+  }
+  const old = textsOf(before)
+  return new Set([...textsOf(after)].flatMap(([id, text]) => (old.get(id) === text ? [] : [id])))
+}
+
+/**
+ * Personal slips, eight per sheet, by delegation and then by strokes. Each person's slips list every meeting, by time.
+ * `codes`: the QR code of the personal link as SVG, by participation id, printed on the first slip. People without one
+ * get no code. `only`: slips of these people alone.
+ */
+export function slipsDocument(
+  paper: Paper,
+  codes: ReadonlyMap<string, string>,
+  only?: ReadonlySet<string>,
+): SlipsDocument {
+  const { t, plan, locale } = paper
+  const { zone } = plan.event
+  const itineraries = itinerariesOf(plan)
+  const ranks = strokeRanks(plan.people, plan.event.settings)
+  const people = [...plan.people]
+    .filter((person) => (itineraries.get(person.id)?.length ?? 0) > 0 && (only?.has(person.id) ?? true))
+    .sort(
+      (a, b) =>
+        Number(a.groupId === null) - Number(b.groupId === null) ||
+        a.groupPosition - b.groupPosition ||
+        (ranks.get(a.id) ?? 0) - (ranks.get(b.id) ?? 0),
+    )
+  const slips = people.flatMap((person) => {
+    const entries = (itineraries.get(person.id) ?? []).filter((entry) => !entry.cancelled)
+    const rows = entries.map((entry): Row => {
+      const from = new Date(entry.startsAt)
+      return {
+        time: `${shortDay(from, zone, locale)} ${timeOf(from, zone)}`,
+        title: entry.title,
+        place: entry.room,
+        seat: entry.seat ? seatWords(paper, entry.seat) : "",
+      }
+    })
+    const { size, parts } = onSlips(rows)
+    return parts.map((part, index) => ({
+      name: person.name,
+      nameSize: Math.min(16, fitSize(person.name, NAME.width, NAME.height)),
+      group: groupToldApart(paper, person),
+      part: parts.length === 1 ? "" : `${index + 1}/${parts.length}`,
+      rows: part,
+      size,
+      qr: index === 0 ? (codes.get(person.id) ?? "") : "",
+    }))
+  })
+  return {
+    head: headOf(paper, t("title.slips", { event: plan.event.title }), ""),
+    event: plan.event.title,
+    hint: t("slipHint"),
+    slips,
+  }
+}

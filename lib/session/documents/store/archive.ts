@@ -1,0 +1,79 @@
+import { isVisit } from "@/lib/core/events/schema"
+import { dayOf, momentLabel } from "@/lib/kernel/zoned"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import type { ArchiveAsk, ArchiveGap, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { planToPrint } from "../queries/plan"
+import { agendaBlocks, listedForGood, nameListBlocks } from "../rules/kept-papers"
+import { documentAsk } from "../schema"
+import type { ReportBlock } from "../schema/report"
+import { printDocument } from "./print"
+import { handOutReport } from "./report"
+
+/** The notices as they were sent, the list, the agenda, the schedule and the seats of plenaries, from the last published version. */
+export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
+  const { actor, event, now, locale } = ask
+  if (isVisit(event)) return { papers: [], missing: [] }
+  const eventId = event.id
+  const t = wordsFor(locale, "archive")
+  const published = await planToPrint(actor, eventId, "latest")
+  const found = published.ok ? published : await planToPrint(actor, eventId, "draft")
+  if (!found.ok) return { papers: [], missing: [] }
+  const { plan, version } = found.value
+  const paper = { plan, version, now, locale, small: event.kind === "meeting", t: wordsFor(locale, "documents") }
+  const meetings = plan.meetings.filter(({ cancelled }) => !cancelled)
+  const notices = await db().notice.findMany({ where: { eventId }, orderBy: { createdAt: "asc" } })
+  const people = listedForGood(plan.people).map(({ id }) => id)
+  const mark = version === null ? paper.t("draft") : ""
+
+  const reported = (key: "notice" | "list" | "agenda", blocks: readonly ReportBlock[]): ArchivePaper[] => {
+    const report = { title: t(`papers.${key}`), subtitle: event.title, blocks, mark }
+    const file = () => handOutReport(actor, event, { report, people, version: version ?? undefined }, ask)
+    const title = t("named", { of: event.title, paper: report.title })
+    return blocks.length > 0 ? [{ key, kind: key, title, day: event.startsOn, file }] : []
+  }
+  const printed = (choices: object) => () =>
+    printDocument(actor, eventId, documentAsk.parse({ version: version ?? "draft", ...choices }), { now, locale })
+  const sent = notices.flatMap(({ title, body, createdAt, authorName }): ReportBlock[] => [
+    { kind: "heading", text: title },
+    { kind: "text", text: [`${momentLabel(createdAt, event.zone, locale)} · ${authorName}`, body].join("\n") },
+  ])
+  const firstSent = notices[0] && dayOf(notices[0].createdAt, event.zone)
+  const agenda = agendaBlocks(paper)
+  const schedule: ArchivePaper = {
+    key: "schedule",
+    kind: "agenda",
+    title: t("named", { of: event.title, paper: t("papers.schedule") }),
+    day: event.startsOn,
+    file: printed({ kind: "schedule" }),
+  }
+  const charts = meetings
+    .filter((meeting) => isPlenary(meeting) || paper.small)
+    .filter(({ id }) => plan.seating.some(({ meetingId, seats }) => meetingId === id && seats.length > 0))
+    .map(
+      ({ id, title, startsAt }): ArchivePaper => ({
+        key: `seats ${id}`,
+        kind: "preparation",
+        title: t("named", { of: title, paper: t("papers.seats") }),
+        day: startsAt ? dayOf(new Date(startsAt), event.zone) : undefined,
+        file: printed({ kind: "seat-chart", meeting: id }),
+      }),
+    )
+  const gap = (lacks: boolean, key: "unpublished" | "noList" | "noAgenda", path: string): ArchiveGap[] =>
+    lacks ? [{ sentence: t(`gaps.${key}`), href: `/events/${eventId}/${paper.small ? "meetings" : path}` }] : []
+  return {
+    papers: [
+      ...reported("notice", sent).map((notice) => ({ ...notice, day: firstSent })),
+      ...reported("list", nameListBlocks(paper, t)),
+      ...reported("agenda", agenda),
+      ...(meetings.length > 0 ? [schedule] : []),
+      ...charts,
+    ],
+    missing: [
+      ...gap(version === null, "unpublished", "publish"),
+      ...gap(people.length === 0, "noList", "people"),
+      ...gap(agenda.length === 0, "noAgenda", "schedule"),
+    ],
+  }
+}

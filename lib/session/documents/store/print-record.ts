@@ -1,0 +1,36 @@
+import { type AuditRecord, writeAudit } from "@/lib/core/audit/store"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept } from "@/lib/kernel/outcome"
+import { inTransaction } from "@/lib/platform/db"
+import { type PrintedContents, printedFormat } from "../schema/printed"
+
+export type PrintToRecord = {
+  eventId: string
+  kind: string
+  meetingId: string | null
+  versionNumber: number | null
+  releaseNumber: number | null
+  contents: PrintedContents | null
+}
+
+/** Records a print with its version or release and its contents, so that outdated prints can be found. */
+export const recordPrint = (
+  actor: UserActor,
+  print: PrintToRecord,
+  audit: AuditRecord,
+  now: Date,
+): Promise<{ ok: true; value: null }> =>
+  inTransaction(async (tx) => {
+    const { contents, ...row } = print
+    await tx.printRecord.create({
+      data: {
+        ...row,
+        contents: contents ? printedFormat.freeze(contents) : undefined,
+        userId: actor.id,
+        userName: actor.name,
+        createdAt: now,
+      },
+    })
+    await writeAudit(tx, actor, audit)
+    return accept(null)
+  })

@@ -1,0 +1,266 @@
+import QRCode from "qrcode"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { handOutRecord, recordHandOut, writeAudit } from "@/lib/core/audit/store"
+import { deadBefore } from "@/lib/core/directory/queries/deaths"
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { aside } from "@/lib/platform/aside"
+import { db } from "@/lib/platform/db"
+import { env } from "@/lib/platform/env"
+import { wordsFor } from "@/lib/platform/messages"
+import type { DocumentPart } from "@/lib/platform/typst"
+import { type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
+import { printedRecords } from "../queries/prints"
+import { staleWhole } from "../queries/stale-whole"
+import { buildDocument } from "../rules/build"
+import { cardFacts } from "../rules/cards/facts"
+import { fileNameOf } from "../rules/file-name"
+import { isFinal, type Paper } from "../rules/paper"
+import { changedPages } from "../rules/printed/changed-pages"
+import { contentsOf } from "../rules/printed/contents"
+import { peopleOn } from "../rules/printed/people-on"
+import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-cards"
+import { translateCards } from "../rules/printed/worded"
+import { withoutPeople } from "../rules/without-people"
+import { type DocumentAsk, hasFormat } from "../schema"
+import type { CardFact, StaleCards } from "../schema/cards"
+import { makeFile } from "./make-file"
+import { recordPrint } from "./print-record"
+
+export type PrintedFile = { bytes: Buffer; fileName: string; contentType: string }
+export type PrintRefusal =
+  | PlanRefusal
+  | { readonly code: "too_large_to_read_back" }
+  | { readonly code: "nothing_to_print" }
+  | { readonly code: "nothing_changed" }
+  | { readonly code: "nobody_left" }
+  | { readonly code: "no_such_format" }
+  | { readonly code: "not_allowed" }
+  | { readonly code: "no_files" }
+  | { readonly code: "no_such_person" }
+
+export const CONTENT_TYPES: Record<DocumentAsk["format"], string> = {
+  pdf: "application/pdf",
+  xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+  svg: "image/svg+xml",
+  png: "image/png",
+}
+
+/** A document with all it takes to draw it, and to record that it was handed out. */
+type Prepared = Cards & {
+  readonly paper: Paper
+  /** The same in the office's language, in which contents are recorded. */
+  readonly kept: Paper
+  readonly codes: ReadonlyMap<string, string>
+  /** Whose slips; undefined = all. */
+  readonly people: ReadonlySet<string> | undefined
+}
+type When = { readonly now: Date; readonly locale: Locale }
+type FindPlan = (version: DocumentAsk["version"], meeting?: string) => ReturnType<typeof planToPrint>
+
+const paperOf = (
+  { plan, version, release, access }: PlanToPrint,
+  { name: author }: UserActor,
+  { now, locale }: When,
+): Paper => ({
+  plan,
+  version,
+  release,
+  small: isSmallMeeting(access.event),
+  now,
+  author,
+  locale,
+  t: wordsFor(locale, "documents"),
+})
+
+export async function prepare(
+  actor: UserActor,
+  eventId: string,
+  asked: DocumentAsk,
+  when: When,
+  findPlan: FindPlan = (version, meeting) => planToPrint(actor, eventId, version, meeting),
+  withCodes = asked.kind === "slips",
+): Promise<Outcome<Prepared, PrintRefusal>> {
+  const found = await findPlan(asked.version, asked.meeting)
+  if (!found.ok) return found
+  if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
+  const dead = await deadBefore(found.value.plan.people.map(({ id }) => id))
+  const paper = paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when)
+  const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
+  const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
+  if (!codes.ok) return codes
+  const changed = asked.kind === "slips" && asked.only === "changed" && !paper.release
+  const people = changed ? (await staleWhole(eventId)).slips : undefined
+  return accept({ paper, kept, codes: codes.value, people, ...(await cardsToPrint(paper, kept, asked)) })
+}
+
+/** Every print is in the audit log; those of versions and approved releases are also recorded with their contents. */
+async function recordHandedOut(
+  actor: UserActor,
+  eventId: string,
+  { paper, kept, ask, stale, facts, people }: Prepared,
+  title: string,
+): Promise<void> {
+  const { version, release = null, now } = paper
+  const { kind, format } = ask
+  const handedOut = handOutRecord({
+    eventId,
+    action: "document.print",
+    subject: { kind: "document", id: ask.meeting ?? eventId, title },
+    people: peopleOn(paper, ask, stale, people),
+    version: release ? null : (version ?? "draft"),
+    facts: { kind, release: release?.number ?? null, format },
+  })
+  if (!isFinal(paper)) return writeAudit(db(), actor, handedOut)
+  const removed = stale?.remove.map(({ id }) => id) ?? []
+  const print = {
+    eventId,
+    kind,
+    meetingId: ask.meeting ?? null,
+    versionNumber: version,
+    releaseNumber: release?.number ?? null,
+    // A spreadsheet of cards is a list. No cards in the hall come from it.
+    contents: kind === "name-cards" && format !== "pdf" ? null : contentsOf(kept, ask, facts, removed),
+  }
+  await recordPrint(actor, print, handedOut, now)
+}
+
+/**
+ * Creates a document of a published version, a release or the draft (marked on every page) as PDF, spreadsheet or
+ * image, and records it. Slips contain the QR code of the personal link; refuses slips when the actor may not issue
+ * links.
+ */
+export async function printDocument(
+  actor: UserActor,
+  eventId: string,
+  asked: DocumentAsk,
+  when: When,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const prepared = await prepare(actor, eventId, asked, when)
+  if (!prepared.ok) return prepared
+  const { paper, ask, codes, stale, people } = prepared.value
+  const made = await makeFile(paper, ask, codes, stale, people)
+  if (!made)
+    return refuse({ code: people !== undefined || isUpToDate(asked, stale) ? "nothing_changed" : "nothing_to_print" })
+  await recordHandedOut(actor, eventId, prepared.value, made.title)
+  return accept({
+    bytes: made.bytes,
+    fileName: fileNameOf(paper, ask, made.title),
+    contentType: CONTENT_TYPES[ask.format],
+  })
+}
+
+type Together = {
+  /** What the audit log says it was printed for. */
+  readonly subjectId: string
+  readonly version: DocumentAsk["version"]
+  /** Pages of the caller's own, from that version. */
+  readonly first?: (paper: Paper) => DocumentPart
+  /** Participation ids of those named there. */
+  readonly people: readonly string[]
+  /** `since`, for a sign-in list or an index: only the pages that differ from its print of that version. */
+  readonly asks: readonly (DocumentAsk & { readonly since?: DocumentAsk["version"] })[]
+  readonly title: (paper: Paper) => string
+}
+
+/**
+ * Several documents in one PDF, in this order, after the caller's own `first`; each is recorded like a print of its own.
+ * Documents that are empty are left out, and so are changed cards that only go to another seat.
+ */
+export async function printTogether(
+  actor: UserActor,
+  eventId: string,
+  { subjectId, version: source, first, people: named, asks, title }: Together,
+  when: When,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const plans = new Map<string, ReturnType<FindPlan>>()
+  const findPlan: FindPlan = (version, meeting) => {
+    const key = typeof version === "object" ? `${version.release} ${meeting}` : String(version)
+    const known = plans.get(key) ?? planToPrint(actor, eventId, version, meeting)
+    plans.set(key, known)
+    return known
+  }
+  const found = await findPlan(source)
+  if (!found.ok) return found
+  if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  const cover = paperOf(found.value, actor, when)
+  const own = first?.(cover)
+  const parts: DocumentPart[] = own ? [own] : []
+  const made: [Prepared, string][] = []
+  for (const { since, ...asked } of asks) {
+    const prepared = await prepare(actor, eventId, asked, when, findPlan)
+    if (!prepared.ok) return prepared
+    const { paper, ask, codes, stale, people } = prepared.value
+    const before = since === undefined ? null : await findPlan(since, ask.meeting)
+    const built = before?.ok
+      ? changedPages(paper, paperOf(before.value, actor, when), ask)
+      : buildDocument(paper, ask, codes, ask.kind === "name-cards" ? withoutMoved(stale) : stale, people)
+    // Cards that are only carried to other seats need no page, and are recorded at those seats.
+    if (!built && ask.kind === "name-cards" && stale?.print.length) made.push([prepared.value, title(cover)])
+    if (!built) continue
+    parts.push(built)
+    made.push([prepared.value, built.data.head.title])
+  }
+  if (parts.length === 0) return refuse({ code: "nothing_to_print" })
+  const bytes = await aside("renderParts", parts, { tags: false })
+  if (own)
+    await recordHandOut(actor, {
+      eventId,
+      action: "document.print",
+      subject: { kind: "document", id: subjectId, title: title(cover) },
+      people: named,
+      version: cover.version ?? "draft",
+      facts: { kind: own.template, release: null, format: "pdf" },
+    })
+  for (const [prepared, of] of made) await recordHandedOut(actor, eventId, prepared, of)
+  return accept({ bytes, fileName: `${title(cover)}.pdf`, contentType: CONTENT_TYPES.pdf })
+}
+
+const withoutMoved = (stale: StaleCards | undefined): StaleCards | undefined =>
+  stale && { ...stale, print: stale.print.filter(({ why }) => why.some((reason) => reason !== "seat")) }
+
+/** Only changed cards were wanted, and there are none. */
+const isUpToDate = ({ kind, only }: DocumentAsk, stale: StaleCards | undefined): boolean =>
+  stale !== undefined && (kind === "card-changes" || only === "changed") && stale.print.length === 0
+
+type Cards = { ask: DocumentAsk; stale: StaleCards | undefined; facts: readonly CardFact[] }
+
+/**
+ * The cards to print, and which printed ones are outdated. Changed cards use the same choice of posts as the first
+ * ones. Stored contents are in the office's language, printed text is in the reader's.
+ */
+async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentAsk): Promise<Cards> {
+  if (asked.kind !== "name-cards" && asked.kind !== "card-changes") return { ask: asked, stale: undefined, facts: [] }
+  const meetingId = asked.meeting ?? ""
+  if (asked.kind === "name-cards" && asked.only === "all")
+    return { ask: asked, stale: undefined, facts: cardFacts(kept, meetingId, asked) ?? [] }
+  const records = await printedRecords(paper.plan.event.id, meetingId)
+  const ask = { ...asked, posts: postsPrinted(records) ?? asked.posts }
+  const all = { part: "all", posts: ask.posts } as const
+  const now = cardFacts(kept, meetingId, all) ?? []
+  const found = ask.kind === "card-changes" ? changesToList(records, now) : staleCards(records, now)
+  return { ask, stale: translateCards(kept, paper, meetingId, found), facts: found.print.map((task) => task.card) }
+}
+
+/** The QR codes of the personal links. People who have left since the version was frozen have none. */
+async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome<Map<string, string>, PrintRefusal>> {
+  const wanted = plan.people.map((person) => person.id)
+  const still = await db().participation.findMany({
+    where: { eventId: plan.event.id, id: { in: wanted } },
+    select: { id: true },
+  })
+  const links = await linkTokensFor(
+    actor,
+    plan.event.id,
+    still.map(({ id }) => id),
+  )
+  if (!links.ok) return links
+  const codes = new Map<string, string>()
+  for (const { participationId, path } of links.value)
+    codes.set(participationId, await QRCode.toString(`${env().HUIWU_URL}${path}`, { type: "svg", margin: 0 }))
+  return accept(codes)
+}

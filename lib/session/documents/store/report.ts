@@ -1,0 +1,69 @@
+import { recordHandOut } from "@/lib/core/audit/store"
+import { deadBefore } from "@/lib/core/directory/queries/deaths"
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
+import { type Locale, languageOf } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { momentLabel } from "@/lib/kernel/zoned"
+import { aside } from "@/lib/platform/aside"
+import { wordsFor } from "@/lib/platform/messages"
+import { reportSheets } from "../rules/report"
+import type { DocumentHead } from "../schema"
+import type { ReportPaper } from "../schema/report"
+import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "./print"
+
+export type PrintMoment = { readonly now: Date; readonly locale: Locale }
+
+type Given = {
+  readonly report: ReportPaper
+  readonly format?: "pdf" | "xlsx"
+  /** Participation ids of those it names. */
+  readonly people: readonly string[]
+  /** The published version it rests on. */
+  readonly version?: number
+  /** Called when the file is there, before its audit row renews the findings. */
+  readonly onceMade?: () => Promise<unknown>
+}
+
+/** Makes the file of a report and records who took it. Its head says who of its people has died. Refuses `no_files`; callers check who may see its contents. */
+export async function handOutReport(
+  actor: Actor,
+  event: Pick<EventHead, "id" | "zone">,
+  { report, format = "pdf", people, version, onceMade }: Given,
+  { now, locale }: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  const t = wordsFor(locale, "documents")
+  const { title, mark = "" } = report
+  const names = listed([...(await deadBefore(people)).values()], locale)
+  const subtitle = [report.subtitle, names && t("namesDead", { names })].filter(Boolean).join(" · ")
+  const printed = t("printed", { time: momentLabel(now, event.zone, locale) })
+  const head: DocumentHead = {
+    lang: languageOf(locale),
+    title,
+    subtitle,
+    author: actor.name,
+    draft: mark,
+    stamp: version ? `${t("version", { number: version })} · ${printed}` : printed,
+    page: t("page", { page: "{page}", pages: "{pages}" }),
+  }
+  const sheets = reportSheets(report)
+  if (format === "xlsx" && sheets.length === 0) return refuse({ code: "no_such_format" })
+  const bytes =
+    format === "xlsx"
+      ? await aside("writeWorkbook", sheets, { title, author: actor.name })
+      : await aside("renderPdf", "report", { ...report, head }, { tags: false })
+  await onceMade?.()
+  const subject = { kind: "document", id: event.id, title }
+  await recordHandOut(actor, {
+    eventId: event.id,
+    action: "document.print",
+    subject,
+    people,
+    version: version ?? null,
+    facts: { format },
+  })
+  return accept({ bytes, fileName: `${title}.${format}`, contentType: CONTENT_TYPES[format] })
+}

@@ -1,0 +1,140 @@
+#import "page.typ": sans, scripts, serif
+
+// An official paper after GB/T 9704-2012: `letterPaper` in lib/session/letters/schema.ts.
+
+// The fonts of the standard are not free. They are used where the office has added them; else ours stand in.
+#let chain(names, ours) = (..names.filter(name => name in scripts), ..ours)
+#let fangsong = chain(("FangSong_GB2312", "FangSong", "FZFangSong-Z02S"), serif)
+#let heiti = chain(("SimHei", "FZHei-B01S"), sans)
+#let kaiti = chain(("KaiTi_GB2312", "KaiTi", "FZKai-Z03S"), serif)
+#let biaosong = chain(("FZXiaoBiaoSong-B05S", "FZXiaoBiaoSong-B05"), serif)
+#let red = rgb("#e60012")
+
+// 3号, and 22 lines in 225 mm. A line is as high as its characters, so margins are measured to the ink.
+#let size = 15.75pt
+#let pitch = 29.6pt
+#let gap = pitch - size
+#let blank(lines) = v(lines * pitch)
+
+#let heading-of(lines) = block(width: 100%, sticky: true, align(center, text(font: biaosong, weight: "bold", size: 22pt, par(justify: false, leading: 11pt, lines.join(linebreak())))))
+
+// The issuer in red, narrowed where it is longer than the line.
+#let mark(words, height) = context {
+  let whole = text(font: biaosong, weight: "bold", size: height, fill: red, words)
+  let width = calc.max(1pt, measure(whole).width)
+  scale(x: calc.min(1, 156mm / width) * 100%, reflow: true, box(width: width + 0.1pt, whole))
+}
+
+#let double-line(first, second) = stack(spacing: 0.6mm, ..(first, second).map(height => rect(width: 170mm, height: height, fill: red)))
+
+// The full format and that of minutes have a red line under the number, and a 版记.
+#let is-full(data) = data.format != "letter"
+
+#let head(data) = if is-full(data) {
+  block(width: 100%, inset: (top: 35mm), align(center, mark(data.at("mark", default: data.issuer + "文件"), 18mm)))
+  blank(2)
+  align(center, data.number)
+  block(above: 4mm, rect(width: 156mm, height: 0.5mm, fill: red))
+} else {
+  place(top + center, dy: -7mm, mark(data.issuer, 13mm))
+  place(top + center, dy: 10mm, double-line(1mm, 0.35mm))
+  place(bottom + center, dy: 15mm, double-line(0.35mm, 1mm))
+  block(width: 100%, inset: (top: 12mm + gap), align(right, data.number))
+}
+
+// With a seal the date ends four characters from the right, the issuer is centred over it, and 42 mm stay free for the seal.
+#let signature(data) = block(width: 100%, breakable: false, context {
+  let (issuer, date) = (data.issuer, data.date).map(words => measure(words).width)
+  let at(inset, words) = pad(right: calc.max(0pt, inset), align(right, words))
+  blank(if data.sealed { 3 } else { 1 })
+  let inset = if data.sealed { 4 * size + (date - issuer) / 2 } else { calc.max(2 * size, 4 * size + date - issuer) }
+  at(inset, data.issuer)
+  at(if data.sealed { 4 * size } else { inset + issuer - date - 2 * size }, data.date)
+  if data.contact != "" { par(h(2em) + "（" + data.contact + "）") }
+})
+
+// Who came (§10.3): further lines begin under the first name. Minutes bear neither a signature nor a seal.
+#let lists(data) = if data.lists.len() > 0 {
+  blank(1)
+  for list in data.lists {
+    par(justify: false, hanging-indent: (3 + list.label.clusters().len()) * 1em, h(2em) + text(font: heiti, list.label + "：") + list.text.split("、").map(name => if name.clusters().len() > 4 { name } else { box(baseline: 0.12em, name) }).join("、"))
+  }
+}
+
+// 版记: its last line is the lower edge of the type area.
+#let colophon(data) = {
+  set text(size: 14pt)
+  let row(body) = block(width: 100%, inset: (x: 1em, y: 7pt), body)
+  let rule(height) = rect(width: 100%, height: height, fill: black)
+  let copies = if data.copiesTo == "" { () } else { (row(par(hanging-indent: 3em, "抄送：" + data.copiesTo + "。")),) }
+  if not is-full(data) { return copies.join() }
+  stack(rule(0.35mm), ..copies, ..copies.map(_ => rule(0.25mm)), row(data.issuer + h(1fr) + data.date + "印发"), rule(0.35mm))
+}
+
+// The dashes stand 7 mm below the type area. A landscape page has its number where it is when the sheet is bound upright.
+// Where a blank page comes before the page of the 版记, neither has a number (§7.5).
+#let is-numbered(data) = {
+  let written = query(<end-of-part>).map(end => end.location().page()).fold(1, calc.max)
+  let after-blank = here().page() > written and counter(page).final().first() > written + 1
+  not after-blank and (is-full(data) or here().page() > 1)
+}
+#let page-number(data) = context if is-numbered(data) {
+  let number = text(font: serif, size: 14pt, "— " + str(here().page()) + " —")
+  let sheet = box(width: 210mm, height: 297mm, place(top, dy: 269mm - 7pt, box(width: 100%, inset: (x: 26mm + 14pt), align(if calc.odd(here().page()) { right } else { left }, number))))
+  if page.flipped { place(center + horizon, rotate(90deg, sheet)) } else { sheet }
+}
+
+// Turned a quarter to the left, a landscape page has the head of its table at the binding.
+#let annex(part, number) = page(flipped: part.landscape, ..if part.landscape { (margin: (top: 28mm, bottom: 26mm, left: 35mm, right: 37mm)) }, {
+  par(text(font: heiti, "附件" + number))
+  blank(if part.landscape { 0 } else { 1 })
+  heading-of((part.title,))
+  set text(size: 11pt)
+  set par(leading: 4pt, justify: false)
+  table(
+    columns: part.columns.map(column => column.width * 1fr), stroke: 0.5pt, align: horizon, inset: (x: 4pt, y: if part.foot == "" { 5pt } else { 11pt }),
+    table.header(..part.columns.map(column => align(center, text(font: heiti, column.header)))),
+    ..part.rows.flatten().map(cell => table.cell(breakable: false, if cell == "" { v(1em) } else { cell })),
+  )
+  part.foot
+  [#metadata(none) <end-of-part>]
+})
+
+#let draw(data) = {
+  set document(title: data.title.join(), author: data.issuer)
+  set text(font: fangsong, fallback: false, size: size, top-edge: 0.88em, bottom-edge: -0.12em, lang: "zh", region: "CN", cjk-latin-spacing: none, overhang: false)
+  set par(leading: gap, spacing: gap, justify: true)
+  set page(
+    paper: "a4", margin: (top: 37mm, bottom: 35mm, inside: 28mm, outside: 26mm), foreground: page-number(data),
+    background: if data.signedBy == "" { rotate(-35deg, text(font: sans, weight: "bold", size: 110pt, fill: rgb("#b3261e1c"), "未签发")) },
+  )
+  let annexes = data.tables.map(part => part.title) + data.files
+  let number(at) = if annexes.len() > 1 { str(at + 1) } else { "" }
+  head(data)
+  blank(2)
+  heading-of(data.title)
+  blank(1)
+  if data.format != "minutes" { par(data.addressees + "：") }
+  for (at, line) in data.body.enumerate() {
+    // No seal stands on a page without any of the text.
+    block(sticky: line.level > 0 or at == data.body.len() - 1, par(h(2em) + text(font: (fangsong, heiti, kaiti).at(line.level), line.text)))
+  }
+  if annexes.len() > 0 {
+    block(sticky: true, inset: (left: 2em, top: pitch), grid(
+      columns: (3em, auto, 1fr), row-gutter: gap,
+      ..annexes.enumerate().map(((at, title)) => (if at == 0 { box(width: 4em, "附件：") }, if annexes.len() > 1 { number(at) + "." + h(0.3em) }, title)).flatten(),
+    ))
+  }
+  if data.format == "minutes" { lists(data) } else { signature(data) }
+  [#metadata(none) <end-of-text>]
+  [#metadata(none) <end-of-part>]
+  for (at, part) in data.tables.enumerate() { annex(part, number(at)) }
+  if colophon(data) != none {
+    context {
+      let end = locate(<end-of-text>).position()
+      let fits = data.tables.len() == 0 and end.y + gap + measure(colophon(data), width: 156mm).height < 262mm
+      if not fits or (data.format == "full" and calc.odd(end.page)) { pagebreak(weak: true, to: if data.format == "full" { "even" }) }
+      place(bottom, colophon(data))
+    }
+  }
+}

@@ -1,0 +1,190 @@
+#import "page.typ": *
+// The blocks of lib/session/documents/schema/report.ts.
+#let subhead(words) = block(above: 16pt, below: 8pt, sticky: true, text(size: 12pt, weight: "bold", words))
+
+#let amount = regex("^-?[0-9,]+[.][0-9]{2}$")
+#let is-amount(value) = type(value) == str and value.contains(amount)
+
+#let rows-of(part) = {
+  if part.title != "" { subhead(part.title) }
+  let tall = part.at("handwritten", default: false)
+  let counts = range(part.columns.len()).map(x => part.rows.any(row => type(row.at(x)) != str))
+  // The first rows tell a column of money, whose digits stand under each other.
+  let first = part.rows.slice(0, calc.min(5, part.rows.len()))
+  let amounts = range(part.columns.len()).map(x => first.any(row => is-amount(row.at(x))))
+  set text(size: 9.5pt)
+  table(
+    columns: part.columns.map(column => column.width * 1fr),
+    inset: (x, y) => (x: 4pt, y: if tall and y > 0 { 10pt } else { 5pt }),
+    stroke: hair,
+    fill: (x, y) => if y == 0 { rgb("#0000000d") },
+    align: (x, y) => horizon + if amounts.at(x) { right } else if counts.at(x) { center } else { left },
+    table.header(..part.columns.map(column => text(weight: "bold", column.header))),
+    ..part.rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { str(value) })),
+  )
+}
+
+#let tones = ("#f3d6d2", "#d5e3ef", "#d7e8dc", "#f3e4c2", "#e3daec", "#e2ded6")
+#let hall(part) = layout(room => {
+  let unit = calc.min(room.width / part.width, 150mm / part.height, 8mm)
+  let at(x, y, body) = place(top + left, dx: x * unit - 20mm, dy: y * unit - 5mm, box(width: 40mm, height: 10mm, align(center + horizon, body)))
+  align(center, box(width: part.width * unit, height: part.height * unit, {
+    for seat in part.seats {
+      at(seat.x, seat.y, box(width: 0.82 * unit, height: 0.82 * unit, fill: rgb(tones.at(calc.rem(seat.tone, tones.len()))), text(size: 0.55 * unit, seat.label)))
+    }
+    for way in part.ways {
+      for (from, to) in way.windows(2) {
+        place(top + left, line(start: from.map(n => n * unit), end: to.map(n => n * unit), stroke: 0.8pt + seal))
+      }
+      let (from, to) = way.slice(-2)
+      at(..to, rotate(calc.atan2(to.at(0) - from.at(0), to.at(1) - from.at(1)), polygon(fill: seal, (0pt, 0pt), (6pt, 2.5pt), (0pt, 5pt))))
+    }
+    for spot in part.places { at(spot.x, spot.y, box(fill: white, stroke: 0.6pt + ink, inset: 2pt, text(size: 7pt, spot.label))) }
+  }))
+})
+
+#let bars(part) = block(above: 14pt, breakable: part.bars.len() > 20, {
+  let most = part.bars.map(bar => bar.count).fold(1, calc.max)
+  set text(size: 9.5pt)
+  block(below: 8pt, sticky: true, text(weight: "bold", part.title))
+  grid(
+    columns: (50mm, 1fr), column-gutter: 3mm, row-gutter: 5pt, align: (right + horizon, left + horizon),
+    ..part.bars.map(bar => (bar.label, stack(dir: ltr, spacing: 2mm, rect(width: 105mm * bar.count / most, height: 10pt, fill: rgb("#5b7f9e")), str(bar.count)))).flatten(),
+  )
+})
+
+#let badge(event, card) = box(width: 86mm, height: 56mm, inset: 4mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
+  place(top + left, text(size: 8pt, fill: soft, event))
+  align(horizon, grid(
+    columns: (1fr, 28mm),
+    column-gutter: 4mm,
+    stack(
+      spacing: 4mm,
+      text(size: 12pt, weight: "bold", fill: seal, card.title),
+      text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)),
+      text(size: 9pt, card.line),
+    ),
+    align(center, stack(spacing: 2.5mm, ..if card.qr == "" { (text(size: 20pt, weight: "bold", card.code),) } else { (image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code)) })),
+  ))
+})
+
+#let key-card(event, card) = box(width: 86mm, height: 46mm, inset: 4mm, clip: true, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
+  place(top + left, text(size: 8pt, fill: soft, event))
+  place(bottom + left, text(size: 8pt, card.line))
+  align(horizon, pad(bottom: 3mm, grid(
+    columns: (1fr, 34mm),
+    column-gutter: 3mm,
+    row-gutter: 3mm,
+    text(size: if card.name.clusters().len() > 5 { 12pt } else { 20pt }, weight: "bold", person(card.name)),
+    align(right, text(size: if card.room.len() > 6 { 12pt } else { 24pt }, weight: "bold", card.room)),
+    text(size: 9pt, card.group),
+    align(right, text(size: 9pt, card.hotel)),
+  )))
+})
+
+#let on-one-page(body) = layout(room => block(breakable: measure(body, width: room.width).height > 0.6 * room.height, body))
+
+// Directions in brackets at the start of a line are not read out.
+#let spoken(part) = block(above: 26pt, on-one-page({
+  block(sticky: true, below: 14pt, text(size: 12pt, fill: soft, part.title))
+  set text(font: serif, weight: "bold", size: 22pt, lang: "zh", region: "CN")
+  show regex("^（[^）]+）"): set text(font: sans, size: 14pt, fill: soft)
+  set par(leading: 0.9em, spacing: 0.9em)
+  for line in part.text.split("\n") { par(line) }
+}))
+
+#let certificate(part) = page(flipped: true, footer: none, margin: (x: 38mm, y: 30mm), {
+  set text(font: serif, weight: "bold", size: 24pt, lang: "zh", region: "CN")
+  align(center, text(size: 48pt, weight: "bold", fill: seal, tracking: 12pt, part.title))
+  par(text(weight: "bold", part.name))
+  par(leading: 1em, h(2em) + part.text)
+  place(bottom + right, par(leading: 1em, text(size: 16pt, part.foot)))
+})
+
+#let sign(part) = page(flipped: true, footer: none, margin: 14mm, layout(room => {
+  let title(size) = text(size: size, weight: "bold", fill: seal, part.title)
+  block(width: room.width, height: room.height, align(center + horizon, stack(
+    spacing: 22mm,
+    text(size: 26pt, part.head),
+    title(170pt * calc.min(1, 0.95 * room.width / measure(title(170pt)).width)),
+    text(size: if part.text.clusters().len() > 60 { 18pt } else { 34pt }, weight: "bold", part.text),
+  )))
+}))
+
+// Six names to a row, or nine smaller ones where a ballot is long, so that it stays one sheet.
+#let ballot(part, all) = {
+  let rows-needed = all.filter(other => other.kind == "ballot").map(post => calc.ceil(post.names.len() / 6) + 1).sum()
+  let many = rows-needed > 6
+  let across = if many { 9 } else { 6 }
+  let size(name) = if not many { 14pt } else if name.clusters().len() > 4 { 9pt } else { 11pt }
+  let row(label, names) = box(table(
+    columns: (14mm, ..names.map(_ => 159mm / across)),
+    rows: (if many { 9mm } else { 12mm }, auto),
+    inset: (x: 2pt, y: if many { 7pt } else { 11pt }),
+    stroke: 0.6pt + ink,
+    align: center + horizon,
+    text(size: 8pt, part.labels.mark), ..names.map(_ => []),
+    text(size: 8pt, label), ..names.map(name => text(font: serif, weight: "bold", size: size(name), if name == "" { hide[0] } else { person(name) })),
+  ))
+  let rows = part.names.chunks(across).map(names => row(part.labels.candidate, names))
+  if part.others > 0 { rows.push(row(part.labels.other, range(part.others).map(_ => ""))) }
+  subhead(part.title)
+  // The write-ins stand beside the last candidates where there is room.
+  block(above: 0pt, par(leading: 6pt, rows.join(h(3mm, weak: true))))
+}
+
+#let sealed(part) = block(above: 16pt, breakable: false, grid(
+  columns: (1fr, 42mm),
+  column-gutter: 6mm,
+  text(size: 10pt, enum(spacing: 0.8em, ..part.lines)),
+  circle(radius: 21mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), align(center + horizon, text(size: 9pt, fill: soft, part.seal))),
+))
+
+#let signatures(part) = {
+  let many = part.labels.len() > 6
+  block(above: 14mm, breakable: false, grid(
+    columns: (1fr,) * if many { 3 } else { 2 },
+    column-gutter: if many { 5mm } else { 10mm },
+    row-gutter: if many { 9mm } else { 12mm },
+    ..part.labels.map(label => label + h(4pt) + box(width: 1fr, line(length: 100%, stroke: 0.5pt + ink))),
+  ))
+}
+
+// Signatures never stand alone on a page: the sentences before them go along, and so does a short table before those.
+#let goes-with-signatures(blocks, at) = {
+  let part = blocks.at(at)
+  let next = blocks.slice(at + 1).find(later => later.kind != "text")
+  let is-short = part.kind in ("text", "aloud") or (part.kind in ("table", "facts") and part.rows.len() <= 12)
+  is-short and next != none and next.kind == "signatures"
+}
+
+#let draw(data) = {
+  let size = data.at("size", default: "a4")
+  show: sheet.with(data.head, paper: size, flipped: data.at("landscape", default: false), margin: (x: if size == "a5" { 10mm } else { 18mm }, top: 16mm, bottom: 18mm))
+  set page(fill: rgb(data.ground)) if "ground" in data
+  set page(footer: none) if data.at("withoutFoot", default: false)
+  set text(features: ("pwid",)) if data.head.lang != "zh"
+  if data.blocks.len() == 0 or data.blocks.first().kind != "sign" { title-block(data.head) + v(6pt) }
+  for (at, part) in data.blocks.enumerate() {
+    show: if goes-with-signatures(data.blocks, at) { block.with(sticky: true, width: 100%, above: if part.kind == "aloud" { 20pt } else { 14pt }) } else { body => body }
+    if part.kind == "heading" { subhead(part.text) }
+    if part.kind == "page" { pagebreak(weak: true) + subhead(part.text) }
+    if part.kind == "text" { block(par(leading: 0.8em, text(size: 11pt, part.text))) }
+    if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, weight: "bold", size: 18pt, par(leading: 0.9em, part.text))) }
+    if part.kind == "facts" {
+      show: if part.at("whole", default: false) { on-one-page } else { body => body }
+      grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, value))).flatten())
+    }
+    if part.kind == "signatures" { signatures(part) }
+    if part.kind == "ballot" { ballot(part, data.blocks) }
+    if part.kind == "sealed" { sealed(part) }
+    if part.kind == "badges" { grid(columns: 2, ..part.badges.map(card => badge(part.event, card))) }
+    if part.kind == "keys" { grid(columns: 2, ..part.keys.map(card => key-card(part.event, card))) }
+    if part.kind == "script" { spoken(part) }
+    if part.kind == "certificate" { certificate(part) }
+    if part.kind == "sign" { sign(part) }
+    if part.kind == "table" { rows-of(part) }
+    if part.kind == "bars" { bars(part) }
+    if part.kind == "map" { hall(part) }
+  }
+}

@@ -1,0 +1,39 @@
+import type { Translator } from "next-intl"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+/** What a calendar was last sent about one meeting. */
+export type InvitationState = {
+  readonly sequence: number
+  readonly cancelled: boolean
+  readonly timing: string
+  readonly wording: string
+}
+
+const isOff = (entry: ItineraryEntry): boolean => entry.cancelled || entry.away !== undefined
+
+/**
+ * What to send now; null for nothing. The sequence rises only with time, place, or being called off and on again, because
+ * calendars then forget the person's answer (RFC 5546 §2.1.4). Other words go out under the same one.
+ */
+export function nextInvitation(before: InvitationState | undefined, entry: ItineraryEntry): InvitationState | null {
+  const cancelled = isOff(entry)
+  if (cancelled && (before?.cancelled ?? true)) return null
+  const timing = fingerprint([entry.startsAt, entry.endsAt, entry.venue, entry.room, cancelled].join())
+  const wording = fingerprint([entry.title, entry.seat?.seatId, entry.chairText, entry.dress, entry.note].join())
+  if (before?.timing === timing && before.wording === wording) return null
+  return { cancelled, timing, wording, sequence: before ? before.sequence + Number(before.timing !== timing) : 0 }
+}
+
+/** The mail around an invitation. `facts`: time, place and what else is known, line by line. */
+export function invitationWords(
+  entry: ItineraryEntry,
+  before: InvitationState | undefined,
+  facts: readonly string[],
+  link: string,
+  t: Translator<"notices">,
+) {
+  const off = entry.cancelled && !entry.removed ? "cancelled" : "withdrawn"
+  const on = before ? "updated" : "invited"
+  const subject = t(`invitation.${isOff(entry) ? off : on}`, { title: entry.title })
+  return { subject, text: [subject, facts.join("\n").trim(), t("mail.link", { link })].join("\n\n") }
+}

@@ -1,0 +1,135 @@
+import { randomUUID } from "node:crypto"
+import { delegateLanguages } from "@/lib/core/accounts/store/language"
+import { writeAudit } from "@/lib/core/audit/store"
+import { routedPeople } from "@/lib/core/channels/queries"
+import type { EventHead } from "@/lib/core/events/schema"
+import { lockForDay } from "@/lib/core/events/store/lock"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import { personalEntry } from "@/lib/session/itineraries/templates/calendar"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { Recent } from "@/lib/kernel/recent"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { ownPageMark } from "@/lib/core/notices/rules/own-page"
+import { enqueue } from "@/lib/core/notices/store/outbox"
+import { roundStart } from "@/lib/core/notices/store/tell-people"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { inChunks } from "@/lib/platform/in-chunks"
+import { senderAddress } from "@/lib/platform/mail"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { invitationWords, nextInvitation } from "../rules"
+
+type Part = readonly [participationId: string, entries: readonly ItineraryEntry[]]
+
+/**
+ * Brings these people's calendars up to their schedules by mail (iMIP), for meetings that are not over. Only those who take mail
+ * get any. New ones go out if the event asks for them; those that were sent are kept up to date also when it no longer does. Returns the number of mails.
+ */
+export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<number> {
+  const { id: eventId, zone, shortTitle } = event
+  const { invitations, alarmMinutes } = event.settings.notices
+  const ids = parts.map(([id]) => id)
+  const meetingIds = [...new Set(parts.flatMap(([, entries]) => entries.map(({ meetingId }) => meetingId)))]
+  const [stored] = await tx.$queryRaw<
+    { rows: Prisma.InvitationModel[] | null }[]
+  >`SELECT json_agg(one) AS rows FROM "Invitation" one WHERE "eventId" = ${eventId} AND "meetingId" = ANY(${meetingIds})`
+  if (!invitations && !stored?.rows) return 0
+  const known = new Map(stored?.rows?.map((row) => [row.participationId + row.meetingId, row]))
+  const { open, people } = await routedPeople(tx, eventId, ids)
+  const listedNow = new Map(people.map((person) => [person.id, person]))
+  const organizer = { name: shortTitle, email: senderAddress(open.get("mail")?.sign) }
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const wording = perLanguage((locale) => ({
+    t: wordsFor(locale, "notices"),
+    words: entryWords(locale),
+    times: new Recent<string>(1000),
+  }))
+  const nextTryAt = roundStart(parts.length, now)
+  const round = `calendar:${newId()}`
+  const rows: Prisma.InvitationModel[] = []
+  const invite = ([participationId, entries]: Part) => {
+    const person = listedNow.get(participationId)
+    if (person && !person.route.includes("mail")) return []
+    const locale = languageOfPerson(participationId)
+    const { t, words, times } = wording(locale)
+    return entries.flatMap((entry) => {
+      const before = known.get(participationId + entry.meetingId)
+      const email = person?.email ?? before?.email
+      const state = (invitations || before) && new Date(entry.endsAt) > now && nextInvitation(before, entry)
+      if (!state || !email) return []
+      const id = before?.id ?? randomUUID()
+      rows.push({ ...state, id, eventId, participationId, meetingId: entry.meetingId, email })
+      const line = personalEntry(participationId, entry, now, words)
+      const time = times.get(entry.startsAt) ?? times.set(entry.startsAt, dayAndTime(line.start, zone, locale))
+      const { subject, text } = invitationWords(
+        entry,
+        before,
+        [time, line.place, line.text],
+        ownPageMark(participationId),
+        t,
+      )
+      const name = person?.name ?? ""
+      const payload = {
+        eventId,
+        name,
+        subject,
+        text,
+        to: email,
+        pageOf: participationId,
+        calendar: {
+          ...pick(line, ["place", "text", "cancelled"]),
+          uid: feedUid(id),
+          sequence: state.sequence,
+          title: entry.title,
+          stamp: now.getTime(),
+          start: line.start.getTime(),
+          end: line.end.getTime(),
+          zone,
+          alarmMinutes,
+          organizer,
+          attendee: { name, email },
+        },
+      }
+      return { kind: "calendar", round, orderKey: id, dedupeKey: `${round}:${id}`, nextTryAt, payload }
+    })
+  }
+  const mails = await inChunks(parts, invite, (some) => enqueue(tx, some, now))
+  await tx.$executeRaw`
+    INSERT INTO "Invitation" SELECT * FROM json_populate_recordset(NULL::"Invitation", ${JSON.stringify(rows)}::json) ON CONFLICT (id) DO UPDATE
+    SET (email, sequence, cancelled, timing, wording) = (excluded.email, excluded.sequence, excluded.cancelled, excluded.timing, excluded.wording)`
+  return mails
+}
+
+/** The same for everybody of the published version: for an event that asks for invitations after it has published. */
+export const inviteEverybody = (actor: Actor, { eventId }: { eventId: string }, now: Date) =>
+  inTransaction<Outcome<number>>(async (tx) => {
+    const access = await lockForDay(tx, actor, eventId, maySendNotices)
+    if (!access.ok) return access
+    const { event } = access.value
+    const parts = await tx.itinerary.findMany({
+      where: { versionId: (await latestPublished(tx, eventId))?.id ?? "" },
+    })
+    const mails = await inviteByMail(
+      tx,
+      event,
+      parts.map((part) => [part.participationId, entriesFormat.open(part.entries)]),
+      now,
+    )
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "mail.send",
+      subject: { kind: "event", id: eventId, title: event.title },
+      after: { mails },
+    })
+    return accept(mails)
+  })

@@ -1,0 +1,7 @@
+import type { Noun } from "@/lib/core/contracts/noun"
+import { itineraryTables } from "./tables"
+
+export const itineraries = {
+  name: "itineraries",
+  tables: itineraryTables,
+} satisfies Noun

@@ -1,0 +1,107 @@
+import { personLanguage } from "@/lib/core/accounts/store/language"
+import { HOLDING } from "@/lib/schedule/bookings/schema"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { Locale } from "@/lib/kernel/locale"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { withPresence } from "../../rules/with-presence"
+import type { ItineraryEntry } from "../../schema"
+import { entriesFormat } from "../../schema/itinerary"
+
+type PersonPart = {
+  participationId: string
+  event: string
+  publishedAt: Date
+  entries: readonly ItineraryEntry[]
+}
+type PersonBooking = {
+  id: string
+  /** "" when confidential. */
+  title: string
+  room: string
+  from: Date
+  to: Date
+  cancelled: boolean
+  tentative: boolean
+  sequence: number
+  stamp: Date
+}
+export type PersonFeed = {
+  kind: "PERSON"
+  title: string
+  /** What the person reads. */
+  language: Locale
+  parts: readonly PersonPart[]
+  bookings: readonly PersonBooking[]
+}
+
+/** A shift that is swapped away leaves the calendar. */
+async function officeShifts(personId: string, language: Locale): Promise<PersonBooking[]> {
+  const rows = await db().dutyShift.findMany({
+    where: { eventId: OFFICE_ID, holder: { personId } },
+    include: { event: { select: { title: true, createdAt: true } } },
+    orderBy: { startsAt: "desc" },
+    take: 1000,
+  })
+  return rows.map(({ id, role, startsAt, endsAt, revision, event }) => ({
+    id,
+    title: wordsFor(language, "duty")(role === "leader" ? "roles.leader" : "roles.staff"),
+    room: event.title,
+    from: startsAt,
+    to: endsAt,
+    sequence: revision,
+    stamp: event.createdAt,
+    cancelled: false,
+    tentative: false,
+  }))
+}
+
+/**
+ * One person's calendar for all events: the latest published version of each, room bookings they take part in, and their shifts for the office.
+ * Confidential titles are withheld. Null when there is no such person. The link is the permission. `eventIds`:
+ * of these events alone.
+ */
+export async function personFeed(
+  personId: string,
+  eventIds: readonly string[] | null = null,
+): Promise<PersonFeed | null> {
+  const person = await db().person.findUnique({ where: { id: personId }, select: { name: true } })
+  if (!person) return null
+  const stored = await db().$queryRaw<(Omit<PersonPart, "entries"> & { entries: unknown })[]>`
+    SELECT DISTINCT ON (pa.id) pa.id AS "participationId", e."shortTitle" AS event, v."publishedAt", i.entries
+    FROM "Participation" pa JOIN "Event" e ON e.id = pa."eventId"
+    JOIN "PlanVersion" v ON v."eventId" = e.id AND v.number IS NOT NULL
+    JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = pa.id
+    WHERE pa."personId" = ${personId} AND (${eventIds === null} OR e.id = ANY(${eventIds ?? []}::text[]))
+    ORDER BY pa.id, v.number DESC`
+  const presence = await presenceOfPeople(stored.map((part) => part.participationId))
+  const parts = stored.map((part) => {
+    const { participationId } = part
+    return {
+      ...part,
+      entries: withPresence(entriesFormat.open(part.entries), participationId, presence(participationId)),
+    }
+  })
+  const rows = await db().booking.findMany({
+    where: { people: { some: { personId } } },
+    include: { room: { select: { name: true, venue: { select: { name: true } } } } },
+    orderBy: [{ startsAt: "desc" }, { id: "asc" }],
+    take: 1000,
+  })
+  const bookings = rows.map((row) => ({
+    id: row.id,
+    title: row.confidential ? "" : row.title,
+    room: roomTitle({ venueName: row.room.venue.name, name: row.room.name }),
+    from: row.startsAt,
+    to: row.endsAt,
+    sequence: row.revision,
+    stamp: row.decidedAt ?? row.createdAt,
+    cancelled: !HOLDING.includes(row.status),
+    tentative: row.status === "REQUESTED",
+  }))
+  const language = await personLanguage(personId)
+  const shifts = eventIds === null || eventIds.includes(OFFICE_ID) ? await officeShifts(personId, language) : []
+  return { kind: "PERSON", title: person.name, language, parts, bookings: [...bookings, ...shifts] }
+}

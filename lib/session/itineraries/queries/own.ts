@@ -1,0 +1,103 @@
+import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
+import type { DelegateActor } from "@/lib/kernel/actor"
+import { db, PREPARED } from "@/lib/platform/db"
+import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
+import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
+import { ABOUT_ABSENCE } from "@/lib/core/presence/schema"
+import { diffItineraries } from "../rules/diff"
+import { withPresence } from "../rules/with-presence"
+import type { Change, ItineraryEntry } from "../schema"
+import { changesFormat, entriesFormat } from "../schema/itinerary"
+
+export type OwnPart = {
+  event: { id: string; title: string; shortTitle: string; zone: string; settings: EventSettings; kind?: string }
+  name: string
+  category: string
+  /** Whether they may send somebody else. */
+  represented: boolean
+  groupName: string
+  /** The published version the page shows; null before the first. */
+  version: { id: string; number: number; publishedAt: Date } | null
+  entries: ItineraryEntry[]
+  changes: Change[]
+}
+
+type Raw = {
+  eventId: string
+  kind: string
+  bodyId: string | null
+  title: string
+  shortTitle: string
+  zone: string
+  settings: unknown
+  name: string
+  category: string
+  groupName: string
+  versionId: string | null
+  number: number | null
+  publishedAt: Date | null
+  entries: unknown
+  changes: unknown
+}
+
+/**
+ * A delegate's own part of the latest published version, without data of others, and with the leave they have now. Leave
+ * does not hold at the meetings that they `cameTo` after all. Null: no longer listed.
+ */
+export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<string>): Promise<OwnPart | null> {
+  const { participationId } = delegate
+  const [row] = await db().$queryRaw<Raw[]>`
+    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text,
+      coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes
+    FROM "Participation" pa
+    JOIN "Person" p ON p.id = pa."personId"
+    JOIN "Event" e ON e.id = pa."eventId"
+    LEFT JOIN "Group" g ON g.id = pa."groupId"
+    LEFT JOIN LATERAL (
+      SELECT id, number, "publishedAt" FROM "PlanVersion"
+      WHERE "eventId" = e.id AND number IS NOT NULL ORDER BY number DESC LIMIT 1
+    ) v ON true
+    LEFT JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = pa.id
+    WHERE pa.id = ${participationId} AND e.id = ${delegate.eventId}`
+  if (!row) return null
+  const presence = (await presenceOfPeople([participationId]))(participationId)
+  const { eventId: id, title, shortTitle, zone, name, category, groupName, versionId, number, publishedAt } = row
+  return {
+    event: { id, title, shortTitle, zone, settings: eventSettings.parse(row.settings), kind: row.kind },
+    name,
+    category,
+    represented: mayBeRepresented(category, row),
+    groupName,
+    version: versionId && number && publishedAt ? { id: versionId, number, publishedAt } : null,
+    entries:
+      row.entries === null ? [] : withPresence(entriesFormat.open(row.entries), participationId, presence, cameTo),
+    changes: row.changes === null ? [] : changesFormat.open(row.changes),
+  }
+}
+
+/**
+ * The changes for the delegate since the version they acknowledged (知道了), or since the first version. Empty when
+ * that version did not list them, because then everything is new.
+ */
+export async function changesSince(delegate: DelegateActor, part: OwnPart, seenVersion: number): Promise<Change[]> {
+  const baseline = Math.max(1, seenVersion)
+  if (!part.version || part.version.number <= baseline) return []
+  const { participationId, eventId } = delegate
+  const before = await db().itinerary.findFirst({
+    where: { participationId, version: { eventId, number: baseline } },
+    select: { entries: true },
+  })
+  const since = await db().itinerary.findMany({
+    where: { participationId, version: { eventId, number: { gt: baseline } } },
+    select: { changes: true },
+    orderBy: { version: { number: "asc" } },
+  })
+  const all = since
+    .flatMap(({ changes }) => changesFormat.open(changes))
+    .filter((change) => change.code === "late_change")
+  const isAway = (await db().presence.count({ where: { participationId, endedAt: null, decision: "APPROVED" } })) > 0
+  const remarks = all
+    .filter(({ about }) => isAway || about !== ABOUT_ABSENCE)
+    .filter(({ about }, at, shown) => !about || shown.findLastIndex((other) => other.about === about) === at)
+  return [...(before ? diffItineraries(entriesFormat.open(before.entries), part.entries) : []), ...remarks]
+}

@@ -1,0 +1,97 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { openPart } from "@/lib/core/people/rules/open-part"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import { frozenLists } from "@/lib/core/presence/rules/meeting-lists"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { seatName } from "@/lib/core/venues/rules/seat-name"
+import type { PlanSnapshot, SnapshotMeeting } from "../schema"
+
+export type DraftRows = {
+  event: EventHead
+  groups: PlanSnapshot["groups"]
+  people: readonly Participant[]
+  rooms: PlanSnapshot["rooms"]
+  halls: PlanSnapshot["halls"]
+  meetings: readonly MeetingPlan[]
+  presence: Presence
+  plans: readonly {
+    meetingId: string
+    hallId: string
+    taken: readonly { seatId: string; participationId: string }[]
+    /** Seats kept for companions. */
+    companions: readonly string[]
+  }[]
+}
+
+/**
+ * Builds the frozen plan from the draft: scopes are resolved to people, seats have their printed labels. Leaves out
+ * needs (wheelchair, companions …), because many people read a published plan, and seats that no longer exist in the
+ * hall.
+ */
+export function buildSnapshot(rows: DraftRows): PlanSnapshot {
+  const { id, title, shortTitle, startsOn, endsOn, zone, settings } = rows.event
+  const usedRooms = new Set(rows.meetings.map((meeting) => meeting.roomId))
+  const usedHalls = new Set(rows.plans.map((plan) => plan.hallId))
+  const halls = rows.halls.filter((hall) => usedHalls.has(hall.id))
+  const listed = new Set(rows.people.map((person) => person.id))
+  const roster = indexRoster(rows.people)
+  return {
+    format: 2,
+    event: { id, title, shortTitle, startsOn, endsOn, zone, settings },
+    groups: rows.groups,
+    people: rows.people.map(openPart),
+    rooms: rows.rooms.filter((room) => usedRooms.has(room.id)),
+    halls,
+    meetings: rows.meetings.map((meeting) => frozen(meeting, roster, rows.presence)),
+    seating: seatingOf(rows.plans, halls, listed),
+  }
+}
+
+function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): SnapshotMeeting {
+  const { id, parentId, code, title, kind, roomId, scopeText, chairText, note, dress, cancelled, agenda } = meeting
+  return {
+    id,
+    parentId,
+    code,
+    title,
+    kind,
+    startsAt: meeting.from === null ? null : fromMinutes(meeting.from).toISOString(),
+    endsAt: meeting.to === null ? null : fromMinutes(meeting.to).toISOString(),
+    roomId,
+    scopeText,
+    chairText,
+    note,
+    dress,
+    cancelled,
+    agenda,
+    ...(meeting.externalId ? { externalId: meeting.externalId } : {}),
+    ...frozenLists(meeting, roster, presence),
+  }
+}
+
+function seatingOf(
+  plans: DraftRows["plans"],
+  halls: PlanSnapshot["halls"],
+  listed: ReadonlySet<string>,
+): PlanSnapshot["seating"] {
+  const names = new Map(
+    halls.map((hall) => [
+      hall.id,
+      new Map(hallGeometry(hall.description).seats.map((seat) => [seat.id, seatName(seat)])),
+    ]),
+  )
+  return plans.map(({ meetingId, hallId, taken, companions }) => ({
+    meetingId,
+    hallId,
+    // Where a companion sits is seen by everybody in the hall; who needs one is not said.
+    ...(companions.length > 0 ? { companions } : {}),
+    seats: taken.flatMap(({ seatId, participationId }) => {
+      const name = names.get(hallId)?.get(seatId)
+      return name && listed.has(participationId) ? [{ seatId, ...name, participationId }] : []
+    }),
+  }))
+}

@@ -1,0 +1,28 @@
+import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
+import type { Newest } from "@/lib/kernel/frozen"
+import type { SeatName } from "@/lib/core/venues/schema/seat-name"
+import type { changesFormat, entriesFormat } from "./schema/itinerary"
+import type { planFormat } from "./schema/plan"
+
+/** A seat as shown and printed. `section` is "" when the hall has one section, and the stage's name on the rostrum. */
+export type SeatLabel = SeatName & { seatId: string }
+
+/** The complete frozen plan of a published version. Contains no phone numbers, diet or health data. */
+export type PlanSnapshot = Newest<typeof planFormat>
+export type SnapshotMeeting = PlanSnapshot["meetings"][number]
+
+/** One line of a person's schedule. */
+export type ItineraryEntry = Newest<typeof entriesFormat>[number]
+/** A difference for one person between two versions. Texts are messages `changes.<code>`. */
+export type Change = Newest<typeof changesFormat>[number]
+
+export const proposeAsk = z.object({
+  eventId: idInput,
+  note: z.string().trim().max(1000).default(""),
+  checkerId: idInput.optional(),
+})
+export const versionAsk = z.object({ versionId: idInput })
+export const returnAsk = versionAsk.extend({ reason: z.string().trim().min(2).max(1000) })
+/** answerBy: the deadline for answers (UTC). */
+export const publishAsk = versionAsk.extend({ answerBy: z.coerce.date().nullable().default(null) })

@@ -1,0 +1,74 @@
+import { z } from "zod"
+import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
+import { frozenFormat } from "@/lib/kernel/frozen"
+import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
+import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
+import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
+import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+
+const participationIds = z.array(z.string()).readonly()
+
+const meetingV1 = z.object({
+  id: z.string(),
+  parentId: z.string().nullable(),
+  code: z.string(),
+  title: z.string(),
+  kind: z.string(),
+  /** ISO instants (UTC); null for a heading. */
+  startsAt: z.string().nullable(),
+  endsAt: z.string().nullable(),
+  roomId: z.string().nullable(),
+  scopeText: z.string(),
+  chairText: z.string(),
+  note: z.string(),
+  dress: z.string(),
+  cancelled: z.boolean(),
+  agenda: z.array(z.object({ title: z.string(), minutes: z.number().nullable(), speaker: z.string() })).readonly(),
+  /** The id with which it was imported; undefined when there is none. */
+  externalId: z.string().optional(),
+  attend: participationIds,
+  chair: participationIds,
+  speak: participationIds,
+  serve: participationIds,
+})
+
+const planV1 = z.object({
+  format: z.literal(1),
+  event: frozenEventV1,
+  groups: z.array(frozenGroupV1).readonly(),
+  people: z.array(frozenPersonV1).readonly(),
+  rooms: z.array(frozenRoomV1).readonly(),
+  halls: z.array(frozenHallV1).readonly(),
+  meetings: z.array(meetingV1).readonly(),
+  seating: z
+    .array(
+      z.object({
+        meetingId: z.string(),
+        hallId: z.string(),
+        seats: z.array(frozenSeatV1.extend({ participationId: z.string() })).readonly(),
+      }),
+    )
+    .readonly(),
+})
+
+/**
+ * Since version 2 the kind of a meeting is an identifier or free text: lib/core/meetings/schema/kinds.ts. `away`: who of its
+ * people does not come; undefined when all do. `companions`: seats kept for companions; undefined for none.
+ */
+const planV2 = planV1.extend({
+  format: z.literal(2),
+  meetings: z.array(meetingV1.extend({ away: z.array(frozenAwayV1).readonly().optional() })).readonly(),
+  seating: z
+    .array(planV1.shape.seating.unwrap().element.extend({ companions: z.array(z.string()).readonly().optional() }))
+    .readonly(),
+})
+
+/**
+ * PlanVersion.snapshot. SQL queries read these fields in stored plans of all versions, so they must not move:
+ * people[].id, meetings[].id and .title, halls[].id and .description, seating[].meetingId.
+ */
+export const planFormat = frozenFormat(planV1).next(planV2, (plan) => ({
+  ...plan,
+  format: 2 as const,
+  meetings: plan.meetings.map(kindSinceV2),
+}))

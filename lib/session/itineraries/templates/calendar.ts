@@ -1,0 +1,84 @@
+import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
+import { placeOf } from "../rules/diff"
+import type { ItineraryEntry } from "../schema"
+
+type CalendarWords = {
+  calendarName: string
+  seat: (seat: NonNullable<ItineraryEntry["seat"]>) => string
+  chair: (chair: string) => string
+  /** The title of a cancelled meeting. Many calendar programs do not show its state. */
+  cancelled: (title: string) => string
+  /** The title of a meeting the person does not come to. */
+  away: (title: string, standing: NonNullable<ItineraryEntry["away"]>) => string
+}
+/** The words of single entries. */
+export type EntryWords = Omit<CalendarWords, "calendarName">
+
+export type CalendarAsk = {
+  participationId: string
+  entries: readonly ItineraryEntry[]
+  publishedAt: Date
+  words: CalendarWords
+  /** The address of the person's own page. */
+  url: string
+  alarmMinutes?: number
+}
+
+/** Long enough to get ready and go. */
+const ALARM_MINUTES = 60
+
+/** One calendar entry of a person. The UID is the same for a meeting and person in all versions and calendars. */
+export const personalEntry = (
+  participationId: string,
+  entry: ItineraryEntry,
+  publishedAt: Date,
+  words: EntryWords,
+): IcsEntry => ({
+  uid: feedUid(`${entry.meetingId}.${participationId}`),
+  sequence: entry.sequence,
+  stamp: publishedAt,
+  start: new Date(entry.startsAt),
+  end: new Date(entry.endsAt),
+  title: entry.cancelled
+    ? words.cancelled(entry.title)
+    : entry.away
+      ? words.away(entry.title, entry.away)
+      : entry.title,
+  place: [placeOf(entry), entry.floor, entry.address].filter((part) => part !== "").join(" "),
+  text: describe(entry, words),
+  kind: "",
+  cancelled: entry.cancelled || entry.away !== undefined,
+})
+
+/**
+ * One person's calendar (RFC 5545) of a published version. UIDs stay the same in all versions, SEQUENCE counts the
+ * versions that changed a line, and meetings that are cancelled, removed or missed are kept as CANCELLED. Times are in UTC. Each meeting
+ * reminds before its start and leads to the person's page.
+ */
+export const calendarOf = ({
+  participationId,
+  entries,
+  publishedAt,
+  words,
+  url,
+  alarmMinutes = ALARM_MINUTES,
+}: CalendarAsk): string =>
+  writeIcs(
+    words.calendarName,
+    entries.map((entry) => ({
+      ...personalEntry(participationId, entry, publishedAt, words),
+      url,
+      alarmMinutes,
+    })),
+  )
+
+const describe = (entry: ItineraryEntry, words: EntryWords): string =>
+  [
+    entry.seat ? words.seat(entry.seat) : "",
+    entry.chairText ? words.chair(entry.chairText) : "",
+    entry.dress,
+    entry.note,
+  ]
+    .filter((line) => line !== "")
+    .join("\n")

@@ -1,0 +1,93 @@
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { writeFrabJson } from "@/lib/core/meetings/rules/exchange/write/frab-json"
+import { writeFrabXml } from "@/lib/core/meetings/rules/exchange/write/frab-xml"
+import type { Outgoing } from "@/lib/core/meetings/rules/exchange/write/outgoing"
+import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
+import { writeIcs } from "@/lib/platform/ics"
+import type { SheetToWrite } from "@/lib/platform/xlsx"
+import { outgoingOf } from "../rules/outgoing"
+import type { PlanSnapshot } from "../schema"
+
+export const EXPORT_FORMATS = ["xml", "json", "ics", "xlsx"] as const
+export type ExportFormat = (typeof EXPORT_FORMATS)[number]
+/** The columns of the spreadsheet, as field names of the import. */
+export const EXPORT_COLUMNS = [
+  "code",
+  "parent",
+  "title",
+  "kind",
+  "day",
+  "from",
+  "to",
+  "room",
+  "scope",
+  "chair",
+  "note",
+  "dress",
+] as const
+export type ExportWords = {
+  title: string
+  version: string
+  /** The names of meeting kinds; undefined = the usual names. */
+  kinds?: KindLabels
+  columns: Readonly<Record<(typeof EXPORT_COLUMNS)[number], string>>
+}
+
+/** The plan as a calendar that can be imported again without changes. */
+function calendar(plan: Outgoing, title: string, stamp: Date): string {
+  const entries = plan.meetings.flatMap(({ id, from, to, ...meeting }) =>
+    from === null || to === null
+      ? []
+      : {
+          uid: id,
+          sequence: 0,
+          stamp,
+          start: fromMinutes(from),
+          end: fromMinutes(to),
+          title: meeting.title,
+          place: meeting.room,
+          text: meeting.note,
+          kind: meeting.kind,
+          cancelled: meeting.cancelled,
+        },
+  )
+  return writeIcs(title, entries)
+}
+
+/** The plan as rows of a schedule, including headings and unscheduled meetings, in the columns the import reads. */
+export function scheduleSheet(plan: Outgoing, { title, columns }: ExportWords): SheetToWrite {
+  const widths: Partial<Record<string, number>> = { title: 40, room: 24, scope: 36, note: 40 }
+  return {
+    name: title,
+    columns: EXPORT_COLUMNS.map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
+    rows: plan.meetings
+      .filter(({ cancelled }) => !cancelled)
+      .map((meeting) => {
+        const start = meeting.from === null ? null : fromMinutes(meeting.from)
+        const end = meeting.to === null ? null : fromMinutes(meeting.to)
+        const endDay =
+          start && end && dayOf(end, plan.zone) !== dayOf(start, plan.zone) ? `${dayOf(end, plan.zone)} ` : ""
+        return [
+          ...[meeting.code, meeting.parentCode, meeting.title, meeting.kind, start ? dayOf(start, plan.zone) : ""],
+          ...[start ? timeOf(start, plan.zone) : "", end ? `${endDay}${timeOf(end, plan.zone)}` : ""],
+          ...[meeting.room, meeting.scopeText, meeting.chairText, meeting.note, meeting.dress],
+        ]
+      }),
+  }
+}
+
+/** The plan as text in one of the formats. `words.version` names the version or marks the draft. */
+export function exportText(
+  snapshot: PlanSnapshot,
+  format: Exclude<ExportFormat, "xlsx">,
+  words: Pick<ExportWords, "title" | "version" | "kinds">,
+  stamp: Date,
+): string {
+  const plan = {
+    ...outgoingOf(snapshot, words.version, { uuidOnly: format !== "ics", kinds: words.kinds }),
+    title: words.title,
+  }
+  if (format === "ics") return calendar(plan, words.title, stamp)
+  return format === "xml" ? writeFrabXml(plan) : writeFrabJson(plan)
+}

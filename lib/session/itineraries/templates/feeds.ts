@@ -1,0 +1,82 @@
+import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
+import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
+import type { EventFeed } from "../queries/feeds/event"
+import type { PersonFeed } from "../queries/feeds/person"
+import type { RoomFeed } from "../queries/feeds/room"
+import { type EntryWords, personalEntry } from "./calendar"
+
+export type Feed = EventFeed | RoomFeed | PersonFeed
+export type FeedWords = EntryWords & {
+  /** Shown instead of a withheld title. */
+  taken: string
+  kinds: KindLabels
+  calendarName: (title: string) => string
+}
+
+const lines = (...parts: readonly string[]): string => parts.filter((part) => part !== "").join("\n")
+
+/** A withheld title is replaced, a cancelled meeting says so. */
+function titleOf({ title, cancelled }: { title: string; cancelled: boolean }, words: FeedWords): string {
+  const shown = title || words.taken
+  return cancelled ? words.cancelled(shown) : shown
+}
+
+function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): IcsEntry[] {
+  return meetings.map((meeting) => ({
+    uid: feedUid(meeting.meetingId),
+    sequence: meeting.sequence,
+    stamp,
+    title: titleOf(meeting, words),
+    kind: words.kinds[meeting.kind] ?? meeting.kind,
+    start: new Date(meeting.startsAt),
+    end: new Date(meeting.endsAt),
+    cancelled: meeting.cancelled,
+    place: [meeting.room, meeting.floor, meeting.address].filter((part) => part !== "").join(" "),
+    text: lines(meeting.chairText === "" ? "" : words.chair(meeting.chairText), meeting.dress, meeting.note),
+  }))
+}
+
+const roomEntries = (feed: RoomFeed, words: FeedWords): IcsEntry[] =>
+  feed.lines.map((line) => ({
+    uid: feedUid(line.id),
+    sequence: line.sequence,
+    stamp: line.stamp,
+    start: line.from,
+    end: line.to,
+    text: "",
+    kind: "",
+    title: titleOf(line, words),
+    place: feed.title,
+    cancelled: line.cancelled,
+    tentative: line.tentative,
+  }))
+
+function personEntries({ parts, bookings }: PersonFeed, words: FeedWords): IcsEntry[] {
+  const own = parts.flatMap(({ participationId, entries, publishedAt }) =>
+    entries.map((entry) => personalEntry(participationId, entry, publishedAt, words)),
+  )
+  const booked = bookings.map((booking) => ({
+    uid: feedUid(booking.id),
+    sequence: booking.sequence,
+    stamp: booking.stamp,
+    start: booking.from,
+    end: booking.to,
+    text: "",
+    kind: "",
+    title: titleOf(booking, words),
+    place: booking.room,
+    cancelled: booking.cancelled,
+    tentative: booking.tentative,
+  }))
+  return [...own, ...booked]
+}
+
+/**
+ * A feed as a calendar. UIDs stay the same, every change raises SEQUENCE, and cancelled entries are kept as CANCELLED.
+ */
+export function feedText(feed: Feed, words: FeedWords): string {
+  const name = words.calendarName(feed.title)
+  if (feed.kind === "EVENT") return writeIcs(name, eventEntries(feed, words))
+  return writeIcs(name, feed.kind === "ROOM" ? roomEntries(feed, words) : personEntries(feed, words))
+}

@@ -1,0 +1,14 @@
+import { withChoice } from "@/lib/core/findings/rules/with-choice"
+import type { Noun } from "@/lib/core/contracts/noun"
+import { letterChecks } from "./checks"
+import { letterFacts } from "./facts"
+import { letterTables } from "./tables"
+
+export const letters = {
+  name: "letters",
+  tables: letterTables,
+  checks: [letterChecks],
+  facts: letterFacts,
+  checkOrder: 150,
+  mendPages: { letters: { path: ({ subject }) => withChoice("notices/letters", "letter", subject) } },
+} satisfies Noun

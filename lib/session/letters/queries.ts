@@ -1,0 +1,112 @@
+import { bodyHeadOf } from "@/lib/core/directory/queries/bodies"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { worksFor } from "@/lib/core/events/rules/lead-time"
+import type { EventHead } from "@/lib/core/events/schema"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import { readPlan } from "@/lib/core/meetings/queries/known-plan"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { provisionalYears } from "@/lib/core/office/rules/working-day"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayReadPresence } from "@/lib/core/presence/policy"
+import type { LetterGround } from "./rules/draft"
+import { officialDate } from "./rules/draft"
+import { lastMinuteToSend } from "./rules/due"
+import { annexTables, letterBody, titleLines } from "./rules/paper"
+import { letterContent } from "./schema"
+import { type LetterPaper, paperFormat } from "./schema/paper"
+
+const NO_MINUTES = { NOT: { content: { path: ["kind"], equals: "minutes" } } }
+
+/** The letters of an event without its minutes, oldest first, each with the last minute in which it is sent in time. Callers check permissions. */
+export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan[], tx: Tx = db()) {
+  const rows = await tx.letter.findMany({
+    where: { eventId: event.id, ...NO_MINUTES },
+    omit: { paper: true },
+    include: {
+      notice: { select: { createdAt: true } },
+      files: { select: { id: true, name: true }, orderBy: { id: "asc" } },
+    },
+    orderBy: { id: "asc" },
+  })
+  const ownDays = rows.length > 0 ? (await officeSettingsOf(tx)).ownDays : {}
+  return rows.map(({ content, notice, files, ...row }) => {
+    const letter = letterContent.parse(content)
+    const dueAt = lastMinuteToSend(letter, meetings, event.zone, worksFor(event, ownDays))
+    const dueOn = dueAt === null ? null : dayOf(fromMinutes(dueAt), event.zone)
+    return {
+      ...row,
+      ...letter,
+      uploads: files,
+      files: files.length,
+      signed: row.signedAt !== null,
+      sentAt: notice && toMinutes(notice.createdAt),
+      dueAt,
+      provisionalYears: dueOn ? provisionalYears(dueOn, letter.workingDays ? event.startsOn : dueOn, ownDays) : [],
+    }
+  })
+}
+export type StoredLetter = Awaited<ReturnType<typeof lettersOf>>[number]
+
+/** The letters of an event with the plan they are about. Callers check permissions. */
+export async function letterDesk(event: EventHead, tx: Tx = db()) {
+  const { meetings, roster, rooms } = await readPlan(event, tx)
+  const ground: LetterGround = {
+    event,
+    plan: { meetings, participants: (await roster()).participants, rooms: await rooms() },
+  }
+  return { ground, letters: await lettersOf(event, meetings, tx) }
+}
+
+/** The same for a user. Null when they may not read notices. */
+export async function lettersFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  return access && mayReadPresence(actor) ? { ...access, ...(await letterDesk(access.event)) } : null
+}
+
+/** What would stand on a letter if it were signed now. Callers check permissions. */
+export async function paperOfLetter(
+  letter: StoredLetter,
+  ground: LetterGround,
+  now: Date,
+  tx: Tx = db(),
+): Promise<LetterPaper> {
+  const { id, zone } = ground.event
+  const published = letter.annexes.includes("seats") ? (await latestPublished(tx, id))?.snapshot : undefined
+  const t = wordsFor("zh-CN", "changes")
+  return paperFormat.freeze({
+    ...letter,
+    number: letter.number || `${letter.series}〔${dayOf(now, zone).slice(0, 4)}〕\u3000号`,
+    date: officialDate(now, zone),
+    title: titleLines(letter.title),
+    body: letterBody(letter, zone),
+    tables: annexTables(letter, ground, published, (seat) => seatWords(seat, t)),
+    files: letter.uploads.map(({ name }) => name.replace(/\.\w{1,5}$/, "")),
+  })
+}
+
+/** The letter of one of a delegate's own notices; null for any other. */
+export const ownLetter = ({ participationId }: DelegateActor, recipientId: string) =>
+  db().letter.findFirst({
+    where: { notice: { recipients: { some: { id: recipientId, participationId } } } },
+    select: { id: true, number: true, files: { select: { id: true, name: true }, orderBy: { id: "asc" } } },
+  })
+
+/**
+ * 发文机关 and its 代字 for an event that has no letter yet: those of its body, or else the office's name, or else what the office's
+ * newest letter says. They stand on every paper that leaves the house, so there is no permission check.
+ */
+export async function usualLetterhead(tx: Tx, eventId: string): Promise<{ issuer: string; series: string }> {
+  const body = await tx.body.findFirst({ where: { events: { some: { id: eventId } } } })
+  const own = body && bodyHeadOf(body).settings
+  const newest = await tx.letter.findFirst({ where: NO_MINUTES, orderBy: { id: "desc" }, select: { content: true } })
+  const last = newest && letterContent.parse(newest.content)
+  const issuer = own?.issuer || (await officeSettingsOf(tx)).name.slice(0, 40) || last?.issuer || ""
+  return { issuer, series: own?.series || (last?.issuer === issuer ? last.series : "") }
+}

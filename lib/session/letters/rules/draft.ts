@@ -1,0 +1,197 @@
+import type { z } from "zod"
+import type { EventPart } from "@/lib/core/findings/rules/details"
+import type { CalendarVersion, EventLine } from "@/lib/session/itineraries/rules/event-lines"
+import { eventLines } from "@/lib/session/itineraries/rules/event-lines"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { enumerated, phrases } from "@/lib/kernel/listed"
+import type { Zone } from "@/lib/kernel/zoned"
+import { dayOf, timeOf, weekdayLabel } from "@/lib/kernel/zoned"
+import type { PlanPart } from "@/lib/core/meetings/checks"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import type { LetterContent, LetterKind } from "../schema"
+import { type letterContent, PLANNED_PARTS } from "../schema"
+import { noticePeriod } from "./notice-period"
+// Official papers are written in Chinese, whatever the user's language.
+
+export type LetterGround = PlanPart & EventPart
+
+/** "2027年1月13日": no leading zeros (GB/T 9704 §7.3.5.4). */
+export function officialDate(at: Date, zone: Zone): string {
+  const [year, month, day] = dayOf(at, zone).split("-").map(Number)
+  return `${year}年${month}月${day}日`
+}
+
+export const officialTime = (at: Date, zone: Zone): string =>
+  `${officialDate(at, zone)}（${weekdayLabel(at, zone, "zh-CN").replace("周", "星期")}）${timeOf(at, zone).replace(/^0/, "")}`
+
+export function placeOfMeeting({ plan }: PlanPart, { roomId }: MeetingPlan): string {
+  const room = plan.rooms.find(({ id }) => id === roomId)
+  return room
+    ? room.venueName + (room.name.startsWith(room.venueName) ? room.name.slice(room.venueName.length) : room.name)
+    : ""
+}
+
+/** The meetings that a letter is about: its own, or all. */
+export const meetingsOfLetter = ({ plan }: PlanPart, meetingId: string | null) =>
+  scheduledOf(plan.meetings).filter(({ id }) => meetingId === null || id === meetingId)
+
+const sentence = (text: string): string => text && `${text}。`
+const numbered = (lines: readonly string[]): string =>
+  lines
+    .map((text, at) => (lines.length > 1 ? `${at + 1}．${text}` : text) + (at === lines.length - 1 ? "。" : "；"))
+    .join("\n")
+const ROLES = { DEPUTY: "出席：全体代表", OBSERVER: "列席：有关单位负责同志", INVITED: "特邀：有关人员" }
+
+/** What the plan says for each part of a notice about a meeting, or about the event. */
+export function plannedParts(ground: LetterGround, meetingId: string | null): LetterContent["planned"] {
+  const { event, plan } = ground
+  const all = meetingsOfLetter(ground, meetingId)
+  const main = all.some(isPlenary) ? all.filter(isPlenary) : all
+  const at = (minutes: number): string => officialTime(fromMinutes(minutes), event.zone)
+  const [first] = main
+  const lastDay = officialDate(fromMinutes(all.at(-1)?.from ?? 0), event.zone)
+  const roles = Object.entries(ROLES).flatMap(([category, words]) =>
+    plan.participants.some((participant) => participant.category === category) ? words : [],
+  )
+  return {
+    time: first ? sentence(at(first.from) + (at(first.from).startsWith(lastDay) ? "" : `开始，${lastDay}结束`)) : "",
+    place: sentence(enumerated([...new Set(main.map((meeting) => placeOfMeeting(ground, meeting)))].filter(Boolean))),
+    agenda: numbered([...new Set(main.flatMap(({ agenda }) => agenda.map(({ title }) => title)))]),
+    people: meetingId ? sentence(first?.scopeText ?? "") : numbered(roles),
+    registration: numbered(
+      all
+        .filter(({ kind }) => kind === "REGISTRATION")
+        .map(
+          (meeting) =>
+            `请于${at(meeting.from)}至${timeOf(fromMinutes(meeting.to), event.zone)}到${placeOfMeeting(ground, meeting)}报到`,
+        ),
+    ),
+  }
+}
+
+/** The parts about which the plan now says something else. */
+export function staleParts({ planned, meetingId }: LetterContent, ground: LetterGround) {
+  const now = plannedParts(ground, meetingId)
+  return PLANNED_PARTS.filter((part) => planned[part] !== now[part])
+}
+
+/** Changes when a meeting of the annex with the schedule gets another time, title or room. */
+export const scheduleMark = (ground: LetterGround, meetingId: string | null): string =>
+  fingerprint(
+    meetingsOfLetter(ground, meetingId)
+      .map((meeting) => [meeting.from, meeting.to, meeting.title, placeOfMeeting(ground, meeting)].join())
+      .sort()
+      .join(),
+  )
+
+/** Old and new of every meeting that differs between two versions, or of one. */
+export function changesBetween(before: CalendarVersion, after: CalendarVersion, meetingId: string | null, zone: Zone) {
+  const old = new Map(
+    eventLines([before])
+      .filter(({ cancelled }) => !cancelled)
+      .map((line) => [line.meetingId, line]),
+  )
+  const time = ({ startsAt, endsAt }: EventLine): string =>
+    `${officialTime(new Date(startsAt), zone)}至${timeOf(new Date(endsAt), zone)}`
+  const agenda = ({ meetings }: CalendarVersion, id: string): string =>
+    enumerated(meetings.find((meeting) => meeting.id === id)?.agenda.map(({ title }) => `“${title}”`) ?? [])
+  const changed = eventLines([before, after])
+    .filter((line) => meetingId === null || line.meetingId === meetingId)
+    .flatMap((line) => {
+      const id = line.meetingId
+      const was = old.get(id)
+      if (line.cancelled) return was ? { id, text: `原定于${time(was)}召开的${was.title}不再按期举行` } : []
+      if (!was) return { id, text: `增开${line.title}，时间为${time(line)}，地点为${line.room || "待定"}` }
+      const pairs = [
+        ["名称", was.title, line.title],
+        ["时间", time(was), time(line)],
+        ["地点", was.room, line.room],
+        ["议程", agenda(before, id), agenda(after, id)],
+      ]
+      const differences = pairs.flatMap(([what, from, to]) =>
+        from === to ? [] : `${what}由${from || "待定"}改为${to || "待定"}`,
+      )
+      return differences.length > 0 ? { id, text: `${was.title}的${phrases(differences, "zh-CN")}` } : []
+    })
+  const people = [...before.meetings, ...after.meetings]
+    .filter(({ id }) => changed.some((change) => change.id === id))
+    .flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve])
+  return { changes: numbered(changed.map(({ text }) => text)), touched: [...new Set(people)] }
+}
+
+/** Title and first paragraph; ～ is the name of the meeting. */
+const OPENINGS: Readonly<Record<LetterKind, readonly [string, string]>> = {
+  meeting: ["关于召开～的通知", "经研究，决定召开～。现将有关事项通知如下："],
+  supplement: ["关于～的补充通知", "现就～有关事项补充通知如下："],
+  change: ["关于变更～有关安排的通知", "～有关安排作如下变更，其他事项不变。"],
+  postponed: ["关于延期召开～的通知", "经研究，～延期召开。现将有关事项通知如下："],
+  cancelled: ["关于取消～的通知", "经研究，决定取消～。现将有关事项通知如下："],
+  invitation: ["关于邀请出席～的函", "～即将召开，诚邀您出席。有关事项如下："],
+  observers: ["关于列席～的通知", "请你单位负责同志列席～。现将有关事项通知如下："],
+  forum: ["关于召开～的通知", "为听取意见和建议，决定召开～，请做好发言准备。有关事项如下："],
+  inspection: ["关于开展～的通知", "经研究，决定组织代表开展～。现将有关事项通知如下："],
+}
+
+/** Whether it has to say old, new and why. */
+export const tellsOfChange = (kind: LetterContent["kind"]): boolean =>
+  kind === "change" || kind === "postponed" || kind === "cancelled"
+export const callsMeeting = (kind: LetterContent["kind"]): boolean => !tellsOfChange(kind) && kind !== "supplement"
+
+/** A new letter as far as the plan can write it. */
+export function draftedLetter(
+  kind: LetterKind,
+  meetingId: string | null,
+  ground: LetterGround,
+): z.input<typeof letterContent> {
+  const { title: whole, settings } = ground.event
+  const name = ground.plan.meetings.find(({ id }) => id === meetingId)?.title ?? whole
+  const [title = "", basis] = OPENINGS[kind].map((text) => text.replace("～", () => name))
+  const planned = plannedParts(ground, meetingId)
+  const requirements = numbered([
+    settings.arriveEarlyMinutes > 0 ? `请提前${settings.arriveEarlyMinutes}分钟入场` : "请准时参加",
+    "因故不能参加的，请事先履行请假手续",
+  ])
+  return {
+    kind,
+    meetingId,
+    planned,
+    basis,
+    ...(callsMeeting(kind) && {
+      ...planned,
+      requirements,
+      ...noticePeriod(kind, meetingId, ground),
+      annexes: meetingId ? ["receipt"] : ["schedule", "receipt"],
+    }),
+    title: title.slice(0, 120),
+    format: "letter",
+    addressees: kind === "invitation" ? "各位特邀人员" : kind === "observers" ? "各列席单位" : "各位代表，各有关单位",
+    categories: kind === "invitation" ? ["INVITED"] : kind === "observers" ? ["OBSERVER"] : [],
+    contact: phrases(
+      [
+        settings.contactName && `联系人：${settings.contactName}`,
+        settings.contactPhone && `联系电话：${settings.contactPhone}`,
+      ],
+      "zh-CN",
+    ),
+  }
+}
+
+/** Whom a letter goes to, as participation ids. */
+export function letterRecipients({ categories, touched, meetingId }: LetterContent, { plan }: PlanPart): string[] {
+  const meeting = plan.meetings.find(({ id }) => id === meetingId)
+  const concerned =
+    touched.length > 0 ? new Set(touched) : meetingId && resolveScope(meeting?.scopes ?? [], plan.participants)
+  return plan.participants
+    .filter(
+      ({ id, category }) =>
+        (!concerned || concerned.has(id)) && (categories.length === 0 || categories.includes(category)),
+    )
+    .map(({ id }) => id)
+}
+
+export const listsPeople = ({ annexes }: LetterContent): boolean =>
+  annexes.includes("list") || annexes.includes("seats")

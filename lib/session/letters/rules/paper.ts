@@ -1,0 +1,182 @@
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
+import { dayLabel, instantOfField, spanLabel } from "@/lib/kernel/zoned"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { chineseNumber } from "@/lib/core/venues/rules/row-labels"
+import type { SeatName } from "@/lib/core/venues/schema/seat-name"
+import type { LetterContent } from "../schema"
+import { LETTER_ANNEXES, LETTER_PARTS } from "../schema"
+import type { LetterPaper } from "../schema/paper"
+import type { LetterGround } from "./draft"
+import { letterRecipients, meetingsOfLetter, officialTime, placeOfMeeting } from "./draft"
+
+const HEADINGS = {
+  reason: "原因",
+  changes: "变更事项",
+  time: "时间",
+  place: "地点",
+  agenda: "议程",
+  people: "参加人员",
+  registration: "报到",
+  requirements: "有关要求",
+}
+/** Characters of 2号 in a line of 156 mm. */
+const TITLE_LINE = 20
+
+/** The lines of a title, about equally long and broken between words, never after 第 or inside a number. */
+export function titleLines(title: string): string[] {
+  if (title.includes("\n")) return title.split("\n").flatMap((line) => (line.trim() ? titleLines(line.trim()) : []))
+  if (title.length <= TITLE_LINE) return [title]
+  const wanted = title.length / Math.ceil(title.length / TITLE_LINE)
+  const whole = [
+    ...title.matchAll(/第[\d一二三四五六七八九十]{1,4}[届次]|人民代表大会|常务委员会|.[的）》”，、]|[（《“]./gu),
+  ]
+  const breaks = [...new Intl.Segmenter("zh", { granularity: "word" }).segment(title)]
+    .map(({ index }) => index)
+    .filter(
+      (at) =>
+        at > 0 && at <= TITLE_LINE && whole.every((match) => at <= match.index || at >= match.index + match[0].length),
+    )
+  const [at = TITLE_LINE] = breaks.sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
+  return [title.slice(0, at), ...titleLines(title.slice(at))]
+}
+
+/** The text of a letter, paragraph by paragraph. */
+export function letterBody(letter: LetterContent, zone: Zone): LetterPaper["body"] {
+  const by = instantOfField(letter.answerBy, zone)
+  const parts = [
+    ...LETTER_PARTS.map((part) => [HEADINGS[part], letter[part]]),
+    ["回执", by ? `请于${officialTime(by, zone)}前报送回执。` : ""],
+  ].filter(([, text]) => text)
+  const paragraphs = (text = "") =>
+    text
+      .split("\n")
+      .flatMap((line) =>
+        line.trim()
+          ? { text: line.trim(), level: /^（[一二三四五六七八九十]{1,3}）[^。；]{1,24}$/.test(line.trim()) ? 2 : 0 }
+          : [],
+      )
+  return [
+    ...paragraphs(letter.basis),
+    ...parts.flatMap(([heading, text], at) => [
+      { level: 1, text: `${chineseNumber(at + 1)}、${heading}` },
+      ...paragraphs(text),
+    ]),
+  ]
+}
+
+const table = (title: string, landscape: boolean, columns: Record<string, number>, rows: string[][], foot = "") => ({
+  title,
+  landscape,
+  rows,
+  foot,
+  columns: Object.entries(columns).map(([header, width]) => ({ header, width })),
+})
+
+/** The annexes that are made from the plan. Seats are those of the published version; an annex may come out without rows. */
+export function annexTables(
+  letter: LetterContent,
+  ground: LetterGround,
+  published: PlanSnapshot | undefined,
+  seatText: (seat: SeatName) => string,
+): LetterPaper["tables"] {
+  const { zone } = ground.event
+  const meetings = meetingsOfLetter(ground, letter.meetingId)
+  const people = letterRecipients(letter, ground)
+    .flatMap((id) => listedAs(ground.plan.participants, id) ?? [])
+    .filter(({ category }) => category !== "STAFF")
+  const [seated] = meetings.flatMap(
+    ({ id, title }) =>
+      published?.seating
+        .filter(({ meetingId }) => meetingId === id)
+        .map(({ seats }) => ({ title, seats: new Map(seats.map((seat) => [seat.participationId, seatText(seat)])) })) ??
+      [],
+  )
+  const withSeat = people.filter(({ id }) => seated?.seats.has(id))
+  const besideGroup = namesBeside(withSeat, ({ groupName }) => groupName)
+  const besidePost = namesBeside(people, ({ groupName, unit, post }) => [groupName, unit, post].join("\n"))
+  const tables = {
+    schedule: () =>
+      table(
+        "会议日程",
+        true,
+        { 日期: 9, 时间: 7, 内容: 18, 地点: 11, 参加人员: 11 },
+        meetings.map((meeting) => [
+          dayLabel(fromMinutes(meeting.from), zone, "zh-CN"),
+          spanLabel(fromMinutes(meeting.from), fromMinutes(meeting.to), zone, "zh-CN"),
+          meeting.title,
+          placeOfMeeting(ground, meeting),
+          meeting.scopeText,
+        ]),
+      ),
+    list: () => ({
+      ...table(
+        "参加人员名单",
+        false,
+        { 序号: 3, 姓名: 6, 代表团: 9, 单位及职务: 16 },
+        people.map(({ id, groupName, unit, post }, at) => [
+          `${at + 1}`,
+          besidePost.get(id) ?? "",
+          groupName,
+          `${unit} ${post}`,
+        ]),
+      ),
+      people: people.map(({ id }) => id),
+    }),
+    receipt: () =>
+      table(
+        "回执",
+        true,
+        {
+          姓名: 5,
+          职务: 7,
+          手机: 7,
+          是否参加: 5,
+          请假事由或受托人: 10,
+          到达时间: 6,
+          车牌号: 5,
+          住宿: 3,
+          饮食: 3,
+          随行人数: 5,
+        },
+        Array.from({ length: 8 }, () => Array(10).fill("")),
+        `单位（盖章）：${"\u3000".repeat(14)}联络员及电话：`,
+      ),
+    seats: () => ({
+      ...table(
+        `${seated?.title ?? ""}座次表`,
+        false,
+        { 姓名: 6, 代表团: 9, 座位: 9 },
+        withSeat.map(({ id, groupName }) => [besideGroup.get(id) ?? "", groupName, seated?.seats.get(id) ?? ""]),
+      ),
+      people: withSeat.map(({ id }) => id),
+    }),
+  }
+  return LETTER_ANNEXES.filter((annex) => letter.annexes.includes(annex)).map((annex) => tables[annex]())
+}
+
+const ZIP = "PK\x03\x04"
+const COMPOUND = "\xd0\xcf\x11\xe0"
+const BEGINS: Readonly<Record<string, string>> = {
+  pdf: "%PDF",
+  png: "\x89PNG",
+  jpg: "\xff\xd8\xff",
+  jpeg: "\xff\xd8\xff",
+  docx: ZIP,
+  xlsx: ZIP,
+  pptx: ZIP,
+  ofd: ZIP,
+  doc: COMPOUND,
+  xls: COMPOUND,
+  ppt: COMPOUND,
+  wps: COMPOUND,
+}
+
+/** Whether a file is a PDF, an office file or a picture, by both its name and its first bytes. That says nothing of viruses. */
+export const isAnnexFile = (name: string, bytes: Uint8Array): boolean =>
+  Object.entries(BEGINS).some(
+    ([ending, begins]) =>
+      name.toLowerCase().endsWith(`.${ending}`) && String.fromCharCode(...bytes.subarray(0, 4)).startsWith(begins),
+  )

@@ -1,0 +1,95 @@
+import type { z } from "zod"
+import { recordHandOut, recordHandOutOnce } from "@/lib/core/audit/store"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import { CONTENT_TYPES } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import type { DelegateActor, UserActor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { runAside } from "@/lib/platform/aside"
+import { db } from "@/lib/platform/db"
+import { lettersFor, ownLetter, paperOfLetter } from "../queries"
+import { letterRecipients, listsPeople } from "../rules/draft"
+import { letterContent, type letterFileAsk } from "../schema"
+import type { LetterPaper } from "../schema/paper"
+import { letterDocx } from "../templates/docx"
+import { pdfOfLetter, signedPaper } from "./pdf"
+
+const docxAside = runAside("lib/session/letters/templates/docx", { letterDocx })
+
+/** A letter as PDF or for a word processor, or one of its uploads. `given`: what stands on it; by default what was signed. Throws UnreadableRecord. Callers check permissions. */
+export async function letterFile(letterId: string, file: string, given?: LetterPaper): Promise<PrintedFile | null> {
+  const contentType = "application/octet-stream"
+  if (file !== "pdf" && file !== "docx") {
+    const upload = await db().letterFile.findFirst({ where: { id: file, letterId } })
+    return upload && { contentType, bytes: Buffer.from(upload.bytes), fileName: upload.name }
+  }
+  const paper = given ?? (await signedPaper(letterId))
+  if (!paper) return null
+  const fileName = `${paper.title.join("")}.${file}`
+  return file === "pdf"
+    ? { fileName, contentType: CONTENT_TYPES.pdf, bytes: await pdfOfLetter(paper) }
+    : { fileName, contentType, bytes: Buffer.from(await docxAside(paper)) }
+}
+
+/** The same for a user, recorded as handed out. Refuses nothing_to_print. */
+export async function printLetter(
+  actor: UserActor,
+  { eventId, letterId, file }: z.output<typeof letterFileAsk>,
+  { now }: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const desk = await lettersFor(actor, eventId)
+  const letter = desk?.letters.find(({ id }) => id === letterId)
+  const made =
+    desk &&
+    letter &&
+    (await letterFile(letterId, file, letter.signed ? undefined : await paperOfLetter(letter, desk.ground, now)))
+  if (!desk || !letter || !made) return refuse({ code: "nothing_to_print" })
+  const people = listsPeople(letter) ? letterRecipients(letter, desk.ground) : []
+  await recordHandOut(actor, {
+    eventId,
+    action: "document.print",
+    subject: { kind: "letter", id: letterId, title: letter.title },
+    people,
+    version: null,
+  })
+  return accept(made)
+}
+
+/**
+ * The PDF or an upload of one of a delegate's own letters. A sent letter never changes, so each reader is recorded once: for an
+ * upload, and for a paper with a list of people. Refuses nothing_to_print; throws UnreadableRecord.
+ */
+export async function handOutOwnLetter(
+  delegate: DelegateActor,
+  recipientId: string,
+  file: string,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const letter = file === "docx" ? null : await ownLetter(delegate, recipientId)
+  const paper = letter && file === "pdf" ? await signedPaper(letter.id) : null
+  const made = letter && (await letterFile(letter.id, file, paper ?? undefined))
+  if (!letter || !made) return refuse({ code: "nothing_to_print" })
+  const people = paper ? await peopleOnPaper(letter.id, paper) : []
+  if (!paper || people.length > 0) {
+    const subject = { kind: "file", id: paper ? letter.id : file, title: made.fileName }
+    const { eventId } = delegate
+    await recordHandOutOnce(delegate, { eventId, action: "file.download", subject, people, version: null }, "ever")
+  }
+  return accept(made)
+}
+
+/** Participation ids of those whom the annexes list. For a list that was signed without ids: those the letter was sent to. */
+async function peopleOnPaper(id: string, { tables }: LetterPaper): Promise<string[]> {
+  if (tables.some(({ people }) => people)) return [...new Set(tables.flatMap(({ people = [] }) => people))]
+  if (
+    !listsPeople(
+      letterContent.parse((await db().letter.findUniqueOrThrow({ where: { id }, select: { content: true } })).content),
+    )
+  )
+    return []
+  const copies = await db().noticeRecipient.findMany({
+    where: { notice: { letter: { id } } },
+    select: { participationId: true },
+  })
+  return copies.map(({ participationId }) => participationId)
+}

@@ -1,0 +1,234 @@
+import type { z } from "zod"
+import type { AuditRecord } from "@/lib/core/audit/store"
+import { handOutRecord, writeAudit } from "@/lib/core/audit/store"
+import { mayCheckVersion } from "@/lib/core/events/policy"
+import { inEventAs, lockForDay } from "@/lib/core/events/store/lock"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { storable } from "@/lib/kernel/storable"
+import { dayOf, instantOfField } from "@/lib/kernel/zoned"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { noticeRound } from "@/lib/core/notices/rules/mail-key"
+import { audience } from "@/lib/core/notices/schema"
+import type { SentNotice } from "@/lib/core/notices/store/create"
+import { writeNotice } from "@/lib/core/notices/store/send"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
+import { unitsOfPerson } from "@/lib/session/unit-receipts/rules/replies"
+import { letterDesk, paperOfLetter, usualLetterhead } from "../queries"
+import {
+  callsMeeting,
+  changesBetween,
+  draftedLetter,
+  letterRecipients,
+  listsPeople,
+  plannedParts,
+  scheduleMark,
+  staleParts,
+  tellsOfChange,
+} from "../rules/draft"
+import { isAnnexFile, letterBody } from "../rules/paper"
+import { type draftLetterAsk, type editLetterAsk, type letterAsk, letterContent, type signLetterAsk } from "../schema"
+import { checkPrintable, takeNumber } from "./signing"
+
+export const MOST_LETTERS = 100
+export const MOST_FILES = 6
+export const LARGEST_FILE_MB = 8
+
+type Ask = z.output<typeof letterAsk>
+export const letterRecord = (
+  eventId: string,
+  action: string,
+  { id, title }: { id: string; title: string },
+): AuditRecord => ({
+  eventId,
+  action,
+  subject: { kind: "letter", id, title },
+})
+
+/** A letter that has not been sent, as it was seen. Refusals: changed_meanwhile, letter_sent, and those of `lockForDay`. */
+async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Ask, may = maySendNotices) {
+  const access = await lockForDay(tx, actor, eventId, may)
+  if (!access.ok) return access
+  const { letters, ground } = await letterDesk(access.value.event, tx)
+  const letter = letters.find(({ id }) => id === letterId)
+  if (letter?.revision !== revision) return refuse({ code: "changed_meanwhile" })
+  return letter.noticeId ? refuse({ code: "letter_sent" }) : accept({ letter, letters, ground })
+}
+
+/** Writes a letter from the plan, or one of change from two published versions. Refusals: no_such_meeting, no_change_published, letter_too_long, too_many_records. */
+export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z.output<typeof draftLetterAsk>) =>
+  inEventAs(actor, eventId, maySendNotices, async (tx, event) => {
+    const desk = await letterDesk(event, tx)
+    if (meetingId && desk.ground.plan.meetings.every(({ id }) => id !== meetingId))
+      return refuse({ code: "no_such_meeting" })
+    const latest = tellsOfChange(kind) && (await latestPublished(tx, eventId))
+    const before = latest && (await publishedPlan(tx, eventId, since ?? latest.number - 1))
+    const changed = latest && before ? changesBetween(before, latest.snapshot, meetingId, event.zone) : undefined
+    if (kind === "change" && !changed?.changes) return refuse({ code: "no_change_published" })
+    // Putting off or calling off a whole event concerns everybody, whatever the last version changed.
+    const differences = kind === "change" || meetingId ? changed : undefined
+    return writeDraft(tx, actor, desk, { ...draftedLetter(kind, meetingId, desk.ground), ...differences })
+  })
+
+/** Adds a letter from the issuer of the last one, in the caller's transaction. Refusals: letter_too_long, too_many_records. */
+export async function writeDraft(
+  tx: Tx,
+  actor: Actor,
+  { ground, letters }: Awaited<ReturnType<typeof letterDesk>>,
+  drafted: z.input<typeof letterContent>,
+): Promise<Outcome<{ letterId: string }>> {
+  if (letters.length >= MOST_LETTERS) return refuse({ code: "too_many_records", most: MOST_LETTERS })
+  const eventId = ground.event.id
+  const { issuer, series } = letters.at(-1) ?? (await usualLetterhead(tx, eventId))
+  const { data: content } = letterContent.safeParse({ ...drafted, issuer, series })
+  if (!content) return refuse({ code: "letter_too_long" })
+  const { id } = await tx.letter.create({ data: { eventId, content, authorIds: [actorId(actor)] } })
+  await writeAudit(tx, actor, letterRecord(eventId, "letter.create", { id, ...content }))
+  return accept({ letterId: id })
+}
+
+/** Changes a letter, which takes its signature away; its number stays. `refill` replaces the parts that the plan has changed. Refuses annex_refused, letter_too_long. */
+export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAsk>): Promise<Outcome<null>> {
+  const upload = ask.edit === "attach" && {
+    name: storable(ask.file.name.slice(-100)),
+    bytes: new Uint8Array(await ask.file.arrayBuffer()),
+  }
+  return inTransaction<Outcome<null>>(async (tx) => {
+    const open = await openLetter(tx, actor, ask)
+    if (!open.ok) return open
+    const { letter, ground } = open.value
+    const { id } = letter
+    if (
+      upload &&
+      (!isAnnexFile(upload.name, upload.bytes) ||
+        upload.bytes.length > LARGEST_FILE_MB * 2 ** 20 ||
+        letter.files >= MOST_FILES)
+    )
+      return refuse({ code: "annex_refused", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
+    if (upload) await tx.letterFile.create({ data: { ...upload, letterId: id }, select: { id: true } })
+    if (ask.edit === "detach") await tx.letterFile.deleteMany({ where: { id: ask.fileId, letterId: id } })
+    const planned = plannedParts(ground, letter.meetingId)
+    const refilled = ask.edit === "refill" && { planned, ...pick(planned, staleParts(letter, ground)) }
+    const { data: content } = letterContent.safeParse({
+      ...letter,
+      ...refilled,
+      ...(ask.edit === "fields" && ask.fields),
+    })
+    if (!content) return refuse({ code: "letter_too_long" })
+    if (ask.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
+    const data = {
+      content,
+      revision: ask.revision + 1,
+      authorIds: [...new Set([...letter.authorIds, actorId(actor)])],
+      signedBy: "",
+      signedAt: null,
+      paper: Prisma.DbNull,
+    }
+    await (ask.edit === "remove" ? tx.letter.delete({ where: { id } }) : tx.letter.update({ where: { id }, data }))
+    await writeAudit(tx, actor, {
+      ...letterRecord(ask.eventId, ask.edit === "remove" ? "letter.delete" : "letter.update", letter),
+      before: { number: letter.number },
+    })
+    return accept(null)
+  })
+}
+
+/**
+ * 签发, by somebody who wrote none of it: gives it the next number of its series and year, and freezes it. Refusals: letter_own,
+ * letter_lacks, letter_stale, letter_number_used, letter_unprintable.
+ */
+export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const open = await openLetter(tx, actor, ask, (user, membership) => mayCheckVersion(user, membership, []))
+    if (!open.ok) return open
+    const { letter, letters, ground } = open.value
+    if (letter.signed) return refuse({ code: "changed_meanwhile" })
+    if (letter.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
+    if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
+    const numbered = await takeNumber(tx, letter, ask.serial, dayOf(now, ground.event.zone))
+    if (!numbered.ok) return numbered
+    const number = numbered.value
+    const signature = { number, signedBy: actor.name, signedAt: now }
+    const paper = await paperOfLetter({ ...letter, ...signature }, ground, now, tx)
+    const needs = {
+      ...pick(letter, ["issuer", "series", "addressees"]),
+      reason: !tellsOfChange(letter.kind) || letter.reason,
+      annex: paper.tables.every(({ rows }) => rows.length > 0),
+    }
+    const [what] = Object.entries(needs).find(([, given]) => !given) ?? []
+    if (what) return refuse({ code: "letter_lacks", what })
+    const printable = checkPrintable(paper)
+    if (!printable.ok) return printable
+    const amends = callsMeeting(letter.kind) ? [] : letters.filter(({ sentAt }) => sentAt !== null)
+    const hasSchedule = [letter, ...amends].some(({ annexes }) => annexes.includes("schedule"))
+    const schedule = hasSchedule ? scheduleMark(ground, letter.meetingId) : undefined
+    const content = letterContent.parse({ ...letter, schedule })
+    await tx.letter.update({ where: { id: letter.id }, data: { ...signature, paper, content }, select: { id: true } })
+    await writeAudit(tx, actor, { ...letterRecord(ask.eventId, "letter.sign", letter), after: { number } })
+    return accept(null)
+  })
+
+/** Sends a signed letter to its people, with its PDF, in the caller's transaction, and tells their liaisons. Refusals: letter_unsigned, letter_stale, and as `writeNotice`. */
+export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Date): Promise<Outcome<SentNotice>> {
+  const open = await openLetter(tx, actor, ask)
+  if (!open.ok) return open
+  const { letter, ground } = open.value
+  const { event, plan } = ground
+  if (!letter.signed) return refuse({ code: "letter_unsigned" })
+  if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
+  const participationIds = letterRecipients(letter, ground)
+  const answerBy = instantOfField(letter.answerBy, event.zone)
+  const title = `${letter.title.replaceAll("\n", "")}（${letter.number}）`
+  const body = [...letterBody(letter, event.zone).map(({ text }) => text), letter.contact].join("\n")
+  const gist = letter.changes || letter.time + letter.place
+  const input = {
+    eventId: event.id,
+    title,
+    body,
+    answerBy,
+    wantsAnswer: answerBy !== null,
+    meetingId: letter.meetingId,
+    asksAbout: "EVENT" as const,
+    audience: { ...audience.parse({}), participationIds },
+  }
+  const sent = await writeNotice(tx, actor, { ...input, gist, letterId: letter.id }, now)
+  if (!sent.ok) return sent
+  await tx.letter.update({ where: { id: letter.id }, data: { noticeId: sent.value.noticeId }, select: { id: true } })
+  if (listsPeople(letter)) {
+    const handedOut = { eventId: event.id, subject: { kind: "letter", id: letter.id, title: letter.title } }
+    await writeAudit(
+      tx,
+      actor,
+      handOutRecord({ ...handedOut, action: "document.print", people: participationIds, version: null }),
+    )
+  }
+  const units = new Set(participationIds.flatMap((id) => listedAs(plan.participants, id) ?? []).flatMap(unitsOfPerson))
+  const to = (await unitAgentsOf(event.id, tx)).flatMap(({ unit, role, participationId }) =>
+    role === "liaison" && units.has(unit) ? participationId : [],
+  )
+  await tellPeople(
+    tx,
+    event,
+    {
+      key: noticeRound(sent.value.noticeId),
+      to,
+      among: participationIds.length,
+      words: () => ({ title, body, lines: [], short: { kind: "notice", gist } }),
+    },
+    now,
+  )
+  return sent
+}
+
+export const sendLetter = (actor: Actor, ask: Ask, now: Date) =>
+  inTransaction((tx) => writeLetterNotice(tx, actor, ask, now))

@@ -1,0 +1,14 @@
+import { withChoice } from "@/lib/core/findings/rules/with-choice"
+import type { Noun } from "@/lib/core/contracts/noun"
+import { taskChecks, workChecks } from "./checks"
+import { taskFacts } from "./facts"
+import { taskTables } from "./tables"
+
+export const tasks = {
+  name: "tasks",
+  tables: taskTables,
+  checks: [taskChecks, workChecks],
+  facts: taskFacts,
+  checkOrder: 80,
+  mendPages: { tasks: { path: ({ ownerId }) => withChoice("tasks", "owner", ownerId) } },
+} satisfies Noun

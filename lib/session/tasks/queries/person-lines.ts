@@ -1,0 +1,43 @@
+import { z } from "zod"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { inMinutes } from "@/lib/platform/sql-minutes"
+
+const tasks = z.array(
+  z.object({
+    title: z.string(),
+    due: z.number().nullable(),
+    urgent: z.boolean(),
+    freed: z.boolean(),
+    count: z.number(),
+  }),
+)
+
+/** Minutes before and after its deadline in which an urgent task stands above all else. */
+const PRESSING = 60
+
+/**
+ * The person's most pressing task: an urgent one that is due about now, then one that waited for the end of a meeting that is
+ * closed (`freed`), then the earliest.
+ */
+export const rows: PersonLines["rows"] = (now) => Prisma.sql`
+  SELECT task.title, ${inMinutes(Prisma.sql`task."dueAt"`)} AS due, count(*) OVER ()::int AS count,
+    coalesce(task.priority = 1 AND abs(extract(epoch FROM task."dueAt" - ${now}::timestamptz)) <= ${PRESSING * 60}::int, false) AS urgent,
+    coalesce(task.stage = 'after' AND state.phase = 'closed', false) AS freed
+  FROM "Task" task LEFT JOIN "Meeting" meeting ON meeting.id = task."meetingId"
+  LEFT JOIN "MeetingState" state ON state."meetingId" = task."meetingId"
+  WHERE task."ownerId" = place.id AND task.status <> 'DONE' AND meeting."cancelledAt" IS NULL
+  ORDER BY urgent DESC, freed DESC, task."dueAt", task.position, task.id LIMIT 1`
+
+export const lines: PersonLines["lines"] = (found, { now }) =>
+  tasks.parse(found).map(({ title, due, urgent, freed, count }): PersonLine => {
+    const late = due !== null && due < now
+    const why = late ? "late" : freed ? "freed" : "open"
+    const values = { title, why, more: count - 1, dated: String(due !== null), due: { dayAndTime: due ?? now } }
+    return {
+      at: freed ? Math.min(now, due ?? now) : due,
+      urgency: urgent ? "now" : late ? "late" : "planned",
+      sentence: { key: "personLines.task", values },
+      path: "/tasks",
+    }
+  })

@@ -1,0 +1,55 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import { servingOffice } from "@/lib/core/events/queries/office"
+import type { EventHead } from "@/lib/core/events/schema"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+export type StaffChoice = { id: string; name: string; groupName: string; duty: string }
+
+/** Whom forms offer. `leaders` has the staff, everybody with a rank, and `named`. Callers check permissions. */
+export async function staffChoices(eventId: string, named: readonly (string | null)[] = [], tx: Tx = db()) {
+  const ids = [...new Set(named.flatMap((id) => id ?? []))]
+  const wanted = await tx.participation.findMany({
+    where: { eventId, OR: [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: ids } }] },
+    select: { id: true },
+  })
+  const people = await participantsOf(
+    eventId,
+    tx,
+    wanted.map(({ id }) => id),
+  )
+  const names = displayNames(people)
+  const nameOf = (id: string | null | undefined): string => names.get(id ?? "") ?? ""
+  const choice = ({ id, groupName, duty }: Participant): StaffChoice => ({ id, name: nameOf(id), groupName, duty })
+  return {
+    nameOf,
+    staff: people.filter(({ category }) => category === "STAFF").map(choice),
+    leaders: people.map(choice),
+  }
+}
+
+/** The actor's own place on the list of an event, as a participation id; "" when they have none. */
+export async function ownPlaceIn(actor: Actor, eventId: string, tx: Tx = db()): Promise<string> {
+  if (actor.kind === "delegate") return actor.eventId === eventId ? actor.participationId : ""
+  const place = await tx.participation.findFirst({
+    where: { eventId, person: { users: { some: { id: actorId(actor) } } } },
+    select: { id: true },
+  })
+  return place?.id ?? ""
+}
+
+/** The event of somebody with a personal link who works there: staff, and leaders who keep duty. Null for everybody else. */
+export async function eventOfHelper(
+  { participationId: id, eventId }: DelegateActor,
+  tx: Tx = db(),
+): Promise<EventHead | null> {
+  const working =
+    eventId === OFFICE_ID ? servingOffice() : { OR: [{ category: "STAFF" as const }, { shifts: { some: {} } }] }
+  const works = await tx.participation.count({ where: { id, ...working } })
+  return works > 0 ? ((await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null) : null
+}

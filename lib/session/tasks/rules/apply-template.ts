@@ -1,0 +1,118 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { enumerated } from "@/lib/kernel/listed"
+import { pick } from "@/lib/kernel/pick"
+import type { Sentence } from "@/lib/kernel/sentence"
+import { phraseOf } from "@/lib/kernel/when/find"
+import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { beginsTogether, isMeetingKind, isPlenary, usualWord } from "@/lib/core/meetings/schema/kinds"
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import type { TaskRecord } from "../schema"
+import { isOverdue } from "./key-tasks"
+import { meetingsNamedBy } from "./line-deadline"
+import { blankTask } from "./task"
+import type { TemplateItem } from "./template-table"
+import { type Deadline, deadlinesOf } from "./written-deadline"
+
+type Ground = {
+  readonly event: EventHead
+  readonly ownDays: OfficeSettings["ownDays"]
+  readonly kindNames?: OfficeSettings["kindNames"]
+  readonly meetings: readonly MeetingPlan[]
+  /** Everything is for this meeting; null = for the event and the meetings that each item names. */
+  readonly only: MeetingPlan | null
+  readonly existing: readonly TaskRecord[]
+  readonly now: Date
+  readonly makeId: () => string
+}
+
+function meetingsOfScope(scope: string, { meetings, only, kindNames = {} }: Ground): (MeetingPlan | null)[] {
+  const fits = (meeting: MeetingPlan): boolean =>
+    scope === "PLENARY" ? isPlenary(meeting) : meeting.kind === scope || kindNames[meeting.kind] === scope
+  if (only) return scope === "event" || scope === "meeting" || fits(only) ? [only] : []
+  if (scope === "event") return [null]
+  return meetings.filter(
+    (meeting) =>
+      !meeting.cancelled &&
+      (scope === "meeting"
+        ? meeting.parentId === null && meeting.scopes.length > 0 && beginsTogether(meeting.kind)
+        : fits(meeting)),
+  )
+}
+
+/** The deadline of an item for each meeting, read as the task line reads it. Undefined while there is no time to count from. */
+function deadlineOf({ due: words }: TemplateItem, anchors: readonly MeetingAnchor[], ground: Ground) {
+  const phrase = phraseOf(words, { anchors })
+  const [named] = phrase ? meetingsNamedBy(phrase, anchors) : []
+  return (meetingId: string | null): Deadline | undefined =>
+    phrase
+      ? deadlinesOf({ phrase, words }, { meetingId, countedFrom: named ?? meetingId, now: ground.now }, ground).find(
+          ({ dueAt }) => dueAt,
+        )
+      : undefined
+}
+
+/**
+ * The tasks of a template that the event lacks, scheduled back from their meetings. Meetings without a time get none, rows
+ * for a kind of meeting that the event lacks give none, and deadlines that have passed stay as they are; `notes` names all three.
+ * Applying it again adds only what is missing.
+ */
+export function tasksOfTemplate(
+  items: readonly TemplateItem[],
+  ground: Ground,
+): { tasks: TaskRecord[]; notes: Sentence[] } {
+  const identity = (meetingId: string | null, { kind, title }: Pick<TaskRecord, "kind" | "title">) =>
+    `${meetingId} ${kind === "OTHER" ? title : kind}`
+  const known = new Map(ground.existing.map((task) => [identity(task.meetingId, task), task]))
+  const fresh = new Map<TaskRecord, TemplateItem>()
+  const untimed = new Set<string>()
+  const unused = new Set<string>()
+  const years = new Set<number>()
+  const anchors = meetingAnchors(ground.meetings)
+  for (const [position, item] of items.entries()) {
+    const found = item.scopes.map((scope) => meetingsOfScope(scope, ground))
+    const lacking = item.scopes.filter(
+      (scope, at) => found[at]?.length === 0 && !(isMeetingKind(scope) && found.flat().length > 0),
+    )
+    if (lacking.length > 0 && !ground.only)
+      unused.add(
+        `${item.title}（${enumerated(lacking.map((scope) => (scope === "meeting" ? "会议" : usualWord(scope))))}）`,
+      )
+    const deadlineFor = deadlineOf(item, anchors, ground)
+    for (const meeting of found.flat()) {
+      const meetingId = meeting?.id ?? null
+      const deadline = deadlineFor(meetingId)
+      if (!deadline) untimed.add((meeting ?? item).title)
+      if (!deadline || known.has(identity(meetingId, item))) continue
+      const task = {
+        ...blankTask(ground.makeId(), item.kind),
+        ...pick(item, ["area", "title", "standard", "proof", "priority"]),
+        ...pick(deadline, ["stage", "leadDays", "leadMinutes", "dueAt"]),
+        meetingId,
+        position,
+      }
+      for (const year of deadline.provisionalYears) years.add(year)
+      known.set(identity(meetingId, item), task)
+      fresh.set(task, item)
+    }
+  }
+  for (const [task, { afterIds }] of fresh) {
+    const earlier = items.filter(({ id }) => afterIds.includes(id))
+    task.afterIds = earlier.flatMap(
+      (item) => (known.get(identity(task.meetingId, item)) ?? known.get(identity(null, item)))?.id ?? [],
+    )
+  }
+  const tasks = [...fresh.keys()]
+  const named = {
+    untimed: [...untimed],
+    unused: [...unused],
+    provisional: [...years].sort().map(String),
+    passed: [...new Set(tasks.filter((task) => isOverdue(task, ground.now)).map(({ title }) => title))],
+  }
+  return {
+    tasks,
+    notes: Object.entries(named).flatMap(([key, list]) =>
+      list.length > 0 ? { key: `template.${key}`, values: { names: { list } } } : [],
+    ),
+  }
+}

@@ -1,0 +1,72 @@
+import { toMinutes } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { inOfficeHours } from "@/lib/core/office/rules/deadline"
+import { KEY_TASK_KINDS, type TaskKind, type TaskStatus } from "../schema"
+
+/**
+ * How many minutes before the start a key task is due at the latest: the notice a week, papers and cards a day.
+ */
+export const LEAD_MINUTES: Record<(typeof KEY_TASK_KINDS)[number], number> = {
+  NOTICE: 7 * 24 * 60,
+  MATERIALS: 18 * 60,
+  NAME_CARDS: 14 * 60,
+}
+
+export type MeetingForTasks = { id: string; title: string; kind: string; startsAt: Date | null; cancelled: boolean }
+export type TaskForRules = { meetingId: string | null; kind: TaskKind; ownerId: string | null }
+export type PlannedTask = {
+  meetingId: string
+  kind: (typeof KEY_TASK_KINDS)[number]
+  dueAt: Date | null
+  leadMinutes: number | null
+}
+
+/** The event's zone, and whether its office works on an ISO day. */
+export type Calendar = { readonly zone: Zone; readonly works: (day: string) => boolean }
+
+/**
+ * The key tasks that plenaries still need, with their due time, which is in office hours, and its lead time. Returns nothing that exists
+ * already.
+ */
+export function missingKeyTasks(
+  meetings: readonly MeetingForTasks[],
+  tasks: readonly TaskForRules[],
+  { zone, works }: Calendar,
+): PlannedTask[] {
+  const present = new Set(tasks.map((task) => `${task.meetingId}/${task.kind}`))
+  return meetings
+    .filter((meeting) => isPlenary(meeting) && !meeting.cancelled)
+    .flatMap((meeting) =>
+      KEY_TASK_KINDS.filter((kind) => !present.has(`${meeting.id}/${kind}`)).map((kind) => {
+        const { id: meetingId, startsAt } = meeting
+        if (!startsAt) return { meetingId, kind, dueAt: null, leadMinutes: null }
+        const dueAt = inOfficeHours(new Date(startsAt.getTime() - LEAD_MINUTES[kind] * 60_000), zone, works)
+        return { meetingId, kind, dueAt, leadMinutes: toMinutes(startsAt) - toMinutes(dueAt) }
+      }),
+    )
+}
+
+export type KeyTaskGap = {
+  meetingId: string
+  meetingTitle: string
+  kind: (typeof KEY_TASK_KINDS)[number]
+  missing: boolean
+}
+
+/** The key tasks of a plenary that are missing (`missing`) or have no owner. */
+export function keyTaskGaps(meetings: readonly MeetingForTasks[], tasks: readonly TaskForRules[]): KeyTaskGap[] {
+  return meetings
+    .filter((meeting) => isPlenary(meeting) && !meeting.cancelled)
+    .flatMap((meeting) =>
+      KEY_TASK_KINDS.flatMap((kind) => {
+        const found = tasks.filter((task) => task.meetingId === meeting.id && task.kind === kind)
+        const owned = found.some((task) => task.ownerId !== null)
+        return owned ? [] : [{ meetingId: meeting.id, meetingTitle: meeting.title, kind, missing: found.length === 0 }]
+      }),
+    )
+}
+
+/** True when the task is not done and its due time has passed. */
+export const isOverdue = (task: { status: TaskStatus; dueAt: string | Date | null }, now: Date): boolean =>
+  task.status !== "DONE" && task.dueAt !== null && new Date(task.dueAt).getTime() < now.getTime()

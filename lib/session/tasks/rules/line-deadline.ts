@@ -1,0 +1,84 @@
+import type { LeadGround } from "@/lib/core/events/rules/lead-time"
+import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
+import type { Phrase, Place } from "@/lib/kernel/when/phrase"
+import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
+import type { TypedDue } from "../schema"
+import { type Deadline, deadlinesOf, type WrittenDeadline } from "./written-deadline"
+
+/** Words of a line that may be its deadline. `meetingIds`: the meetings that they can refer to. */
+export type LineTime = WrittenDeadline & { readonly places: readonly Place[]; readonly meetingIds: readonly string[] }
+
+type LineTimes = {
+  readonly times: readonly LineTime[]
+  /** False when the words may as well belong to the title. */
+  readonly sure: boolean
+  /** Words that look like a time and are not understood. */
+  readonly unread: readonly string[]
+}
+
+/** The meetings that the origin of a phrase names. */
+export const meetingsNamedBy = ({ from: { origin } }: Phrase, anchors: readonly MeetingAnchor[]): readonly string[] =>
+  anchors.find((anchor) => origin?.kind === "anchor" && anchor === origin.anchor)?.meetingIds ?? []
+
+/** 明天 苏波 下午3点前: a day and a time of day that stand apart are one deadline. */
+function joined(times: readonly LineTime[]): readonly LineTime[] {
+  const isClock = ({ phrase: { from } }: LineTime): boolean => from.origin === null && from.shift === null
+  const clock = times.find(isClock)
+  const day = times.find((time) => !isClock(time))
+  if (times.length !== 2 || !clock || !day) return times
+  const { from, to } = day.phrase
+  const hasClock = from.time?.clock || from.shift?.period?.unit === "minutes"
+  if (to || hasClock || !clock.phrase.from.time) return times
+  const time = { ...clock.phrase.from.time, part: clock.phrase.from.time.part ?? from.time?.part ?? null }
+  const phrase = { ...clock.phrase, from: { ...from, time } }
+  return [{ ...day, phrase, words: `${day.words} ${clock.words}`, places: [...day.places, ...clock.places] }]
+}
+
+/** The times of a line from which its deadline is chosen. Where some end with 前, only those are deadlines. */
+export function timesOfLine(
+  line: string,
+  meetings: Parameters<typeof meetingAnchors>[0],
+  people: readonly string[],
+): LineTimes {
+  const anchors = meetingAnchors(meetings)
+  const found = timesIn(line, { anchors, people })
+  const sure = found.some(({ standing }) => standing === "sure")
+  const meant = found.filter(({ standing }) => standing === (sure ? "sure" : "perhaps"))
+  const read = ({ phrase, words, at, end }: FoundTime): LineTime[] =>
+    phrase ? [{ phrase, words, places: [{ at, end }], meetingIds: meetingsNamedBy(phrase, anchors) }] : []
+  const all = joined(meant.flatMap(read))
+  const marked = all.filter(({ phrase }) => phrase.bound === "latest" || phrase.from.shift !== null)
+  return {
+    times: marked.length > 0 ? marked : all,
+    sure,
+    unread: meant.filter(({ phrase }) => phrase === null).map(({ words }) => words),
+  }
+}
+
+/** One way to read the deadline of a line, with the meeting that the task then has. */
+export type LineDeadline = Deadline & { readonly meetingId: string | null; readonly time: LineTime }
+
+/** The deadlines that a time can mean. A task without a meeting gets the one that its time names. */
+export function deadlinesOfTime(time: LineTime, given: string | null, now: Date, ground: LeadGround): LineDeadline[] {
+  const named = time.meetingIds.length === 0 || (given && time.meetingIds.includes(given)) ? [given] : time.meetingIds
+  return named.flatMap((countedFrom) => {
+    const meetingId = given ?? countedFrom
+    return deadlinesOf(time, { meetingId, countedFrom, now }, ground).map((deadline) => ({
+      ...deadline,
+      meetingId,
+      time,
+    }))
+  })
+}
+
+/** The deadlines that words meant when they were typed, by the calendar of `ground`. None when they cannot be read. */
+export function typedDeadlines(
+  { words, at }: TypedDue,
+  meetingId: string | null,
+  meetings: Parameters<typeof meetingAnchors>[0],
+  ground: LeadGround,
+): string[] {
+  return timesOfLine(words, meetings, [])
+    .times.flatMap((time) => deadlinesOfTime(time, meetingId, new Date(at), ground))
+    .flatMap(({ dueAt }) => dueAt ?? [])
+}

@@ -1,0 +1,185 @@
+import type { LeadGround, LeadTime } from "@/lib/core/events/rules/lead-time"
+import { pick } from "@/lib/kernel/pick"
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import type { CountStep } from "@/lib/core/office/schema/period"
+import type { TaskRecord } from "../schema"
+import { AREA_WORDS, areaOfTitle } from "./area-words"
+import { deadlinesOfTime, timesOfLine } from "./line-deadline"
+
+type Ground = {
+  readonly now: Date
+  readonly leadGround: LeadGround
+  readonly staff: readonly { readonly id: string; readonly name: string }[]
+  readonly meetings: readonly {
+    readonly id: string
+    readonly title: string
+    readonly cancelled: boolean
+  }[]
+}
+/** The parts of a line that can have several readings. Values are ids, an ISO instant, or "" for none. */
+export type LinePart = "meeting" | "due" | "owner"
+/** The answers to the questions about a line. `keepUnread`: what only looks like a time belongs to the title. */
+export type LineChoices = Partial<Record<LinePart, string>> & { readonly keepUnread?: boolean }
+
+export type ReadLine = {
+  readonly task: Pick<TaskRecord, "title" | "meetingId" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area"> &
+    LeadTime
+  /** The words from which the deadline was read; "" without one. */
+  readonly dueWords: string
+  /** What has to be chosen before the task is saved. */
+  readonly questions: readonly { readonly part: LinePart; readonly options: readonly string[] }[]
+  /** Words that name a meeting, a time or an area that does not exist, or look like a time and are not understood. */
+  readonly unknown: readonly string[]
+  /** Those of them that look like a time. */
+  readonly unreadTimes: readonly string[]
+  /** The years without a holiday notice whose working days were counted for the deadline. */
+  readonly provisionalYears: readonly number[]
+  /** How the deadline was counted, where it is the end of a period. */
+  readonly dueSteps: readonly CountStep[]
+}
+
+const NO_LEAD: LeadTime = { stage: "before", leadDays: null, leadMinutes: null }
+
+/** Full-width digits and signs as the patterns expect them. Other punctuation stays as it was typed. */
+const plainSigns = (line: string): string =>
+  line.replace(/[０-９＠＃！]|(?<=[\d０-９])：/g, (sign) => sign.normalize("NFKC"))
+
+function meetingsCalled(words: string, ground: Ground): string[] {
+  const meetings = ground.meetings.filter(({ cancelled }) => !cancelled)
+  const exact = meetings.filter(({ title }) => title === words)
+  return (exact.length > 0 ? exact : meetings.filter(({ title }) => title.includes(words))).map(({ id }) => id)
+}
+
+/** The staff whose names stand in a line, each as it is written there. */
+const staffWritten = (line: string, { staff }: Ground) =>
+  staff
+    .map(({ id, name }) => ({ id, name: line.includes(name) ? name : splitAnnotation(name).name }))
+    .filter(({ name }) => line.includes(name))
+
+/**
+ * The staff named in a line. `alone`: the name stands by itself, or begins the line; otherwise it may be the object of the task
+ * (提醒苏波).
+ */
+function staffIn(line: string, ground: Ground) {
+  const words = line.split(/[\s、,，]+/).filter(Boolean)
+  const named = staffWritten(line, ground)
+  const whole = named.filter(
+    ({ name }) => words.includes(name) || !named.some((other) => other.name !== name && other.name.includes(name)),
+  )
+  const first = words[0]?.replace(/^[请由让]/, "") ?? ""
+  return whole.map((match) => ({ ...match, alone: words.includes(match.name) || first.startsWith(match.name) }))
+}
+
+const JOINED_BY = /^\s*(?:会同|以及|[和与及跟同、])\s*/
+const TOGETHER = /^\s*(?:一起|一同|共同)/
+
+/** 苏波和陆翔: the names that are joined to the first doer's, and the line without them. A name that two of the staff share stays. */
+function takeHelpers(line: string, ground: Ground): { line: string; ids: string[] } {
+  const named = staffIn(line, ground).sort((a, b) => line.indexOf(a.name) - line.indexOf(b.name))
+  const first = named.find(({ alone }) => alone)
+  if (!first) return { line, ids: [] }
+  const end = line.indexOf(first.name) + first.name.length
+  const ids: string[] = []
+  let rest = line.slice(end)
+  for (let join = JOINED_BY.exec(rest); join; join = JOINED_BY.exec(rest)) {
+    const after = rest.slice(join[0].length)
+    const [next, another] = named.filter(({ name }) => after.startsWith(name))
+    if (!next || another) break
+    ids.push(next.id)
+    rest = after.slice(next.name.length)
+  }
+  return ids.length === 0 ? { line, ids } : { line: `${line.slice(0, end)} ${rest.replace(TOGETHER, "")}`, ids }
+}
+
+/** Stands where a time was taken out: it parts names from other words, and leaves no gap in the title. */
+const CUT = "\n"
+
+/**
+ * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
+ * takes the answers in `chosen`.
+ */
+export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices = {}): ReadLine {
+  let line = plainSigns(typed)
+  const questions: ReadLine["questions"][number][] = []
+  const unknown: string[] = []
+  const take = (pattern: RegExp): string[] => {
+    const found = [...line.matchAll(pattern)].map((match) => match[1] ?? "")
+    line = line.replace(pattern, " ")
+    return found
+  }
+  const settle = (part: LinePart, all: readonly string[]): string | null => {
+    const options = [...new Set(all)]
+    const answer = options.length > 1 ? options.find((option) => option === chosen[part]) : (options[0] ?? "")
+    if (answer === undefined) questions.push({ part, options })
+    return answer || null
+  }
+  const known = <T>(words: string, found: readonly T[]): readonly T[] => {
+    if (found.length === 0) unknown.push(words)
+    return found
+  }
+
+  const tagged = settle(
+    "meeting",
+    take(/(?<![\w.])@([^\s@#!]+)/g).flatMap((words) => known(words, meetingsCalled(words, ground))),
+  )
+  const [area] = take(/(?<!\d)#([^\s@#!]+)/g).flatMap((words) =>
+    known(
+      words,
+      Object.entries(AREA_WORDS).filter(([name]) => name.includes(words)),
+    ),
+  )
+  const urgent = take(/(!+|(?<!\S)紧急(?!\S))/g).length > 0
+  const people = staffWritten(line, ground).map(({ name }) => name)
+  const { times, sure, unread } = timesOfLine(line, ground.meetings, people)
+  const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
+  const given = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
+  const readings = times.map((time) => ({
+    time,
+    deadlines: deadlinesOfTime(time, given, ground.now, ground.leadGround),
+  }))
+  const impossible = readings.filter(({ deadlines }) => deadlines.length === 0).map(({ time }) => time.words)
+  const unreadTimes = chosen.keepUnread ? [] : [...unread, ...impossible]
+  const deadlines = readings.flatMap((reading) => reading.deadlines)
+  const options = [...deadlines.map(({ dueAt }) => dueAt ?? ""), ...(sure ? [] : [""])]
+  // The deadline that is counted from a meeting waits for the answer about the meeting.
+  const dueAt = only?.meetingIds.length && questions.length > 0 ? null : settle("due", options)
+  const due = deadlines.find((deadline) => deadline.dueAt === dueAt && (sure || dueAt !== null))
+  const cut = (due ?? (sure ? deadlines[0] : undefined))?.time.places ?? []
+  for (const { at, end } of [...cut].sort((a, b) => b.at - a.at)) line = line.slice(0, at) + CUT + line.slice(end)
+
+  const joined = takeHelpers(line, ground)
+  line = joined.line
+  const named = staffIn(line, ground)
+  const doers = named.filter(({ alone }) => alone)
+  const ownerId = settle("owner", doers.length > 0 ? doers.map(({ id }) => id) : [...named.map(({ id }) => id), ""])
+  const once = doers.filter(({ name }) => doers.filter((other) => other.name === name).length === 1)
+  for (const { name } of doers.filter((doer) => once.includes(doer) || !ownerId || doer.id === ownerId))
+    line = line.replace(name, " ")
+  const title = line
+    .replace(/^\s*[请由让]\s/, "")
+    .replace(/^[\s、,，]*(?:负责(?!人))?|(?<![\s、,，])[\s、,，]+$/g, "")
+    .replaceAll(CUT, "")
+    .replace(/\s+/g, " ")
+    .trim()
+  const helperIds = ownerId
+    ? [...new Set([...joined.ids, ...once.map(({ id }) => id)])].filter((id) => id !== ownerId)
+    : []
+  return {
+    questions,
+    unknown: [...unknown, ...unreadTimes],
+    unreadTimes,
+    dueWords: due?.time.words ?? "",
+    provisionalYears: due?.provisionalYears ?? [],
+    dueSteps: due?.steps ?? [],
+    task: {
+      title,
+      meetingId: due?.meetingId ?? given,
+      dueAt,
+      ...pick(due ?? NO_LEAD, ["stage", "leadDays", "leadMinutes"]),
+      ownerId,
+      helperIds,
+      priority: urgent ? 1 : 2,
+      area: area?.[1] ?? areaOfTitle(title),
+    },
+  }
+}

@@ -1,0 +1,109 @@
+import type { Say } from "next-intl"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportTable } from "@/lib/session/documents/schema/report"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayLabel, timeOf, type Zone } from "@/lib/kernel/zoned"
+import type { TaskDto } from "../schema"
+import { TASK_STAGES } from "../schema/choices"
+import { dueText } from "./task"
+
+type Words = { readonly t: Say<"tasks">; readonly locale: Locale; readonly zone: Zone }
+
+const titleOf = ({ title, meetingTitle }: TaskDto): string => [title, meetingTitle].filter(Boolean).join("\n")
+
+function signedTable(title: string, tasks: readonly TaskDto[], { t, locale, zone }: Words): ReportTable {
+  const columns = [
+    ["number", 2.5],
+    ["area", 4.5],
+    ["title", 13],
+    ["standard", 15],
+    ["leader", 4.5],
+    ["owner", 4.5],
+    ["backup", 4.5],
+    ["helpers", 4.5],
+    ["due", 8.5],
+    ["sign", 6],
+  ] as const
+  const rows = tasks.map((task, at) => [
+    at + 1,
+    t(`areas.${task.area}`),
+    titleOf(task),
+    task.standard,
+    task.leaderName,
+    task.ownerName,
+    task.backupName,
+    listed(
+      task.helpers.map(({ name }) => name),
+      locale,
+    ),
+    dueText(task, zone, locale),
+    "",
+  ])
+  return reportTable(
+    title,
+    columns.map(([key, width]) => [t(`paper.columns.${key}`), width]),
+    rows,
+  )
+}
+
+/** 会务工作任务分解表: by stage, then by area, with a column to sign in. */
+export function breakdownBlocks(tasks: readonly TaskDto[], words: Words): ReportBlock[] {
+  const byArea = [...tasks].sort((a, b) => WORK_AREAS.indexOf(a.area) - WORK_AREAS.indexOf(b.area))
+  return TASK_STAGES.map((stage) =>
+    signedTable(
+      words.t(`stages.${stage}`),
+      byArea.filter((task) => task.stage === stage),
+      words,
+    ),
+  ).filter(({ rows }) => rows.length > 0)
+}
+
+/** 分派表: each work group begins a page, which its head signs. */
+export const assignmentBlocks = (tasks: readonly TaskDto[], words: Words): ReportBlock[] =>
+  [...groupedBy(tasks, ({ ownerGroup, ownerName }) => ownerGroup || ownerName || words.t("noOwner"))].flatMap(
+    ([group, own], at): ReportBlock[] => [
+      { kind: at === 0 ? "heading" : "page", text: group },
+      signedTable("", own, words),
+      { kind: "signatures", labels: [words.t("paper.signHead"), words.t("paper.columns.leader")] },
+    ],
+  )
+
+/** 写在本上: for each person what they own or help with, day by day, with boxes to tick. */
+export function notebookBlocks(
+  tasks: readonly TaskDto[],
+  people: readonly { id: string; name: string; groupName: string }[],
+  { t, locale, zone }: Words,
+): ReportBlock[] {
+  const books = people.map((person) => ({
+    person,
+    own: tasks.filter(
+      ({ status, ownerId, helperIds }) => status !== "DONE" && [ownerId, ...helperIds].includes(person.id),
+    ),
+  }))
+  return books
+    .filter(({ own }) => own.length > 0)
+    .flatMap(({ person, own }, at): ReportBlock[] => [
+      { kind: at === 0 ? "heading" : "page", text: `${person.name} ${person.groupName}` },
+      ...[...groupedBy(own, ({ dueAt }) => (dueAt ? dayLabel(new Date(dueAt), zone, locale) : t("noDue")))].map(
+        ([day, ofDay]) =>
+          reportTable(
+            "",
+            [
+              ["", 1.4],
+              ["", 3],
+              [day, 16],
+              [t("result"), 6],
+            ],
+            ofDay.map((task) => [
+              "□",
+              task.dueAt ? timeOf(new Date(task.dueAt), zone) : "",
+              [titleOf(task), task.standard].filter(Boolean).join("\n"),
+              task.ownerId === person.id ? "" : t("sheet.helper"),
+            ]),
+          ),
+      ),
+    ])
+}

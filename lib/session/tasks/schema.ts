@@ -1,0 +1,143 @@
+import { z } from "zod"
+import { reportFormat } from "@/lib/session/documents/schema/report"
+import { idInput } from "@/lib/core/events/schema"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { MOST_LEAD_MINUTES, TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
+
+/** NOTICE 会议通知, MATERIALS 材料分发, NAME_CARDS 桌牌摆放: the key tasks of every plenary. */
+const TASK_KINDS = ["NOTICE", "MATERIALS", "NAME_CARDS", "OTHER"] as const
+export type TaskKind = (typeof TASK_KINDS)[number]
+export const KEY_TASK_KINDS = ["NOTICE", "MATERIALS", "NAME_CARDS"] as const satisfies readonly TaskKind[]
+export type TaskStatus = (typeof TASK_STATUSES)[number]
+
+/** An id, or none: "" from a form, or null. */
+export const someId = z
+  .string()
+  .max(64)
+  .nullable()
+  .transform((id) => id || null)
+const instant = z.iso
+  .datetime({ offset: true })
+  .transform((text) => new Date(text).toISOString())
+  .nullable()
+
+const basics = z.object({
+  title: z.string().trim().min(1).max(200),
+  standard: z.string().trim().max(1000),
+  meetingId: someId,
+  ownerId: someId,
+  helperIds: z.array(idInput).max(50),
+  dueAt: instant,
+  priority: z.number().int().min(1).max(3),
+})
+const details = z.object({
+  area: z.enum(WORK_AREAS),
+  stage: z.enum(TASK_STAGES),
+  proof: z.enum(TASK_PROOFS),
+  /** B角, and 牵头领导. */
+  backupId: someId,
+  leaderId: someId,
+  /** 前置任务. */
+  afterIds: z.array(idInput).max(50),
+  /** Its place among tasks that are due at the same time. */
+  position: z.number().int().min(0).max(1e6),
+})
+
+/** Working days before its meeting or the event, from which the deadline is counted; negative: after it. */
+const leadDays = z.number().int().min(-400).max(400).nullable()
+/** Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. */
+const leadMinutes = z.number().int().min(0).max(MOST_LEAD_MINUTES).nullable()
+
+/** A task as rules see it, and as an event file holds it: only add to it, with defaults. Instants are ISO texts in UTC. */
+export const taskRecord = z.object({
+  ...basics.shape,
+  ...details.shape,
+  id: idInput,
+  kind: z.enum(TASK_KINDS),
+  leadDays,
+  leadMinutes: leadMinutes.default(null),
+  status: z.enum(TASK_STATUSES),
+  result: z.string(),
+  assignedAt: instant,
+  acceptedAt: instant,
+  doneAt: instant,
+})
+export type TaskRecord = z.output<typeof taskRecord>
+
+/** With a lead time the deadline is counted, whatever `dueAt` says. */
+const taskFields = { ...basics.shape, ...details.extend({ leadDays, leadMinutes }).partial().shape }
+export const createTaskAsk = z.object({
+  eventId: idInput,
+  kind: z.enum(TASK_KINDS).default("OTHER"),
+  ...taskFields,
+  /** The words of the task line from which `dueAt` was read. */
+  dueWords: z.string().max(400).optional(),
+})
+export type CreateTaskAsk = z.output<typeof createTaskAsk>
+
+/** How the deadline of a new task was given, and when. `words` is "" for a date from the form. The task's first audit entry keeps it. */
+export const typedDue = z.object({ words: z.string(), at: z.iso.datetime() })
+export type TypedDue = z.output<typeof typedDue>
+
+export const updateTaskAsk = z.object({ eventId: idInput, taskId: idInput, revision: z.number().int(), ...taskFields })
+export type UpdateTaskAsk = z.output<typeof updateTaskAsk>
+
+const someTasks = z.object({ eventId: idInput, taskIds: z.array(idInput).min(1).max(2000) })
+export const assignOwnerAsk = someTasks.extend({ ownerId: someId })
+export type AssignOwnerAsk = z.output<typeof assignOwnerAsk>
+
+/** What is left empty stays as it is. */
+export const editTasksAsk = someTasks.extend({
+  backupId: someId.default(null),
+  leaderId: someId.default(null),
+  area: z.enum(["", ...WORK_AREAS]).default(""),
+  priority: z.enum(["", "1", "2", "3"]).default(""),
+  /** Days by which deadlines move. */
+  days: z.number().int().min(-365).max(365).default(0),
+  remove: z.boolean().default(false),
+})
+/** Without `toId` each task goes to its backup. */
+export const handOverAsk = z.object({
+  eventId: idInput,
+  fromId: idInput,
+  toId: someId,
+  reason: z.string().trim().min(2).max(200),
+})
+
+export const taskAsk = z.object({ eventId: idInput, taskId: idInput })
+export type TaskAsk = z.output<typeof taskAsk>
+
+export const finishTaskAsk = taskAsk.extend({ result: z.string().trim().max(2000), file: z.file().optional() })
+export type FinishTaskAsk = z.output<typeof finishTaskAsk>
+
+export const templateAsk = z.object({ eventId: idInput })
+export type TemplateAsk = z.output<typeof templateAsk>
+const templateName = z.string().trim().min(1).max(40)
+export const applyTemplateAsk = templateAsk.extend({ name: templateName, meetingId: someId.default(null) })
+/** Without a file the office's template of this name is removed. */
+export const saveTemplateAsk = templateAsk.extend({ name: templateName, file: z.file().optional() })
+
+const areaLead = z.object({ area: z.enum(WORK_AREAS), ownerId: someId, backupId: someId, leaderId: someId })
+export type AreaLeadRow = z.output<typeof areaLead>
+export const areaLeadsAsk = templateAsk.extend({ leads: z.array(areaLead).max(WORK_AREAS.length) })
+
+export const taskPaperAsk = z.object({
+  eventId: z.string(),
+  paper: z.enum(["breakdown", "assignment", "notebook", "template"]),
+  /** A participation id for one notebook, or the name of a template. */
+  of: z.string().default(""),
+  format: reportFormat,
+})
+
+export type TaskDto = TaskRecord & {
+  eventId: string
+  meetingTitle: string
+  ownerName: string
+  ownerGroup: string
+  backupName: string
+  leaderName: string
+  helpers: readonly { id: string; name: string }[]
+  files: readonly { id: string; name: string }[]
+  doneBy: string
+  revision: number
+}

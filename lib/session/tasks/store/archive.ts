@@ -1,0 +1,15 @@
+import { eventPaper } from "@/lib/session/documents/rules/event-paper"
+import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { taskPaperAsk } from "../schema"
+import { printTasks } from "./papers"
+
+/** Who had which task. */
+export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
+  const { actor, event, locale } = ask
+  const eventId = event.id
+  const exists = (await db().task.count({ where: { eventId } })) > 0
+  const file = () => printTasks(actor, taskPaperAsk.parse({ eventId, paper: "breakdown" }), ask)
+  return eventPaper(exists, event.title, wordsFor(locale, "archive"), { key: "tasks", kind: "preparation", file })
+}

@@ -1,0 +1,160 @@
+import { z } from "zod"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { successorOf } from "@/lib/core/contracts/roles"
+import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import type { Tx } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { taskRecords } from "../queries/tasks"
+import { blankTask } from "../rules/task"
+import { taskRolesOf } from "./task-roles"
+import { writeTasks } from "./write"
+
+const say = wordsOf("tasks")
+const keptIds = z.array(z.string())
+
+/** Cards stand an hour before the meeting, or at its start when it is too late for that. */
+const READY_BEFORE = 60 * 60_000
+
+type CardTask = {
+  readonly meetingId: string
+  readonly title: Worded
+  readonly owner: Named | null
+  readonly dueAt: Date | null
+}
+type Cause = { readonly subject: Named; readonly cards: readonly CardsToMove[]; readonly now: Date }
+
+/**
+ * One task for each person who has the cards of these meetings, due an hour before the first of them. Nobody has them: one task
+ * without an owner. `heirs`: who takes over a task with the same change, by the id of the task.
+ */
+async function cardTasksFor(
+  { subject: { name }, cards, now }: Cause,
+  way: "move" | "restore",
+  heirs: ReadonlyMap<string, Named | null>,
+  tx: Tx,
+): Promise<CardTask[]> {
+  const keyTasks = await tx.task.findMany({
+    where: { kind: "NAME_CARDS", meetingId: { in: cards.map(({ meetingId }) => meetingId) } },
+    select: { id: true, meetingId: true, owner: { select: { id: true, person: { select: { name: true } } } } },
+  })
+  const ownerAt = (meetingId: string): Named | null => {
+    const { id = "", owner } = keyTasks.find((task) => task.meetingId === meetingId) ?? {}
+    return heirs.has(id) ? (heirs.get(id) ?? null) : owner ? { id: owner.id, name: owner.person.name } : null
+  }
+  return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].map((own) => {
+    const [{ meetingId } = { meetingId: "" }] = own
+    const first = Math.min(...own.flatMap(({ startsAt }) => (startsAt ? Date.parse(startsAt) : [])))
+    const values = { name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.cards, 0) }
+    const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
+    const dueAt = first === Infinity ? null : new Date(due)
+    return { meetingId, title: say((t) => t(`onChange.cards.${way}`, values)), owner: ownerAt(meetingId), dueAt }
+  })
+}
+
+/** The key tasks that the absent person owns, each with whom it passes to; null for one that is finished or stays open. */
+async function heirsOf(change: Change, tx: Tx): Promise<Map<string, Named | null>> {
+  const { absence, event } = change
+  if (!absence) return new Map()
+  const roles = await taskRolesOf(absence, change, tx)
+  const where = { eventId: event.id, kind: "NAME_CARDS", ownerId: absence.person.id }
+  return new Map(
+    (await tx.task.findMany({ where, select: { id: true } })).map(({ id }) => {
+      const role = roles.find(({ key }) => key === `owner ${id}`)
+      return [id, role ? successorOf(change, role) : null]
+    }),
+  )
+}
+
+function saidOf(tasks: readonly CardTask[], zone: string): Said {
+  const words = ({ title, owner, dueAt }: CardTask, key: "line" | "told"): Worded =>
+    say((t, locale) =>
+      t(`onChange.cards.${key}`, {
+        title: textIn(title, locale),
+        owner: owner?.name ?? t("onChange.cards.noOwner"),
+        due: dueAt ? dayAndTime(dueAt, zone, locale) : "none",
+      }),
+    )
+  return {
+    lines: tasks.map(
+      (task): AnswerLine => ({
+        key: `cards ${task.meetingId}`,
+        words: words(task, "line"),
+        tone: task.owner ? undefined : "warning",
+      }),
+    ),
+    told: tasks.flatMap((task) => (task.owner ? { id: task.owner.id, words: words(task, "told") } : [])),
+  }
+}
+
+/** Returns the ids of the new tasks. */
+async function raise(
+  { tx, actor, event, now }: Writing,
+  tasks: readonly CardTask[],
+  idOf = (id: string): string => id,
+): Promise<Outcome<string[]>> {
+  const put = tasks.map(({ meetingId, title, owner, dueAt }) => ({
+    ...blankTask(newId()),
+    meetingId,
+    area: "cards" as const,
+    title: textIn(title, DEFAULT_LOCALE),
+    ownerId: owner && idOf(owner.id),
+    assignedAt: now.toISOString(),
+    dueAt: dueAt?.toISOString() ?? null,
+    priority: 1,
+  }))
+  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put })
+  if (!written.ok) return written
+  const ids = put.map(({ id }) => id)
+  await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })
+  return accept(ids)
+}
+
+/** A small meeting has no cards to move before they are printed. A session may have cards from elsewhere. */
+const hasCards = async (event: EventHead, tx: Tx): Promise<boolean> =>
+  !isSmallMeeting(event) || (await tx.printRecord.count({ where: { eventId: event.id, kind: "name-cards" } })) > 0
+
+/** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */
+export const cardTasks: Responder = {
+  title: () => say((t) => t("title")),
+  page: "tasks",
+  async answer(change, tx) {
+    if (change.cards.length === 0 || !(await hasCards(change.event, tx))) return { lines: [] }
+    const all = await cardTasksFor(change, "move", await heirsOf(change, tx), tx)
+    const wanted = all.filter(({ meetingId }) => change.chosen(`cards ${meetingId}`) !== "")
+    return {
+      lines: saidOf(all, change.event.zone).lines.map((line) => ({ ...line, ticked: change.chosen(line.key) !== "" })),
+      told: saidOf(wanted, change.event.zone).told,
+      apply: (applying) => raise(applying, wanted, applying.idOf),
+    }
+  },
+  async undo(undoing, kept) {
+    const { tx, actor, event, now, published } = undoing
+    const tasks = await taskRecords(event.id, tx, keptIds.parse(kept))
+    const drop = tasks.filter(({ status }) => status !== "DONE").map(({ id }) => id)
+    const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })
+    if (!dropped.ok) return dropped
+    const untouched = !published && tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
+    const back = untouched || !(await hasCards(event, tx)) ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
+    const raised = await raise(undoing, back)
+    return raised.ok ? accept({ ...saidOf(back, event.zone), kept: raised.value }) : raised
+  },
+  async progress(kept, tx) {
+    const rows = await tx.task.findMany({
+      where: { id: { in: keptIds.parse(kept) } },
+      select: { id: true, title: true, status: true, owner: { select: { person: { select: { name: true } } } } },
+      orderBy: [{ dueAt: "asc" }, { id: "asc" }],
+    })
+    return rows.map(({ id, title, status, owner }) => ({
+      key: id,
+      words: inEveryLanguage(() => title),
+      done: status === "DONE",
+      by: owner?.person.name,
+    }))
+  },
+}

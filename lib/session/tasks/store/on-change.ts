@@ -1,0 +1,43 @@
+import { z } from "zod"
+import { leadGroundOf, openDeadlinesOf } from "@/lib/core/events/queries/deadlines"
+import { movedDeadlines } from "@/lib/core/events/rules/lead-time"
+import { listed } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
+import type { OnChange, Responder, Told } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { isCalledOff } from "../rules/task"
+import { cardTasks } from "./card-tasks"
+import { areaRoles, taskRoles } from "./task-roles"
+
+const say = wordsOf("tasks")
+const toOwners = (ids: readonly string[]): Told[] =>
+  ids.map((id) => ({ id, words: say((t) => t("onChange.deadlines.told")) }))
+
+/** Deadlines move with their meetings by themselves. This counts them, and tells their owners, whose ids it keeps. */
+const deadlines: Responder = {
+  title: () => say((t) => t("title")),
+  async answer({ event, moved, before }, tx) {
+    if (moved.length === 0) return { lines: [] }
+    const ground = await leadGroundOf(event, tx)
+    const meetings = ground.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
+    const meetingOf = new Map(meetings.map((meeting) => [meeting.id, meeting]))
+    const moving = movedDeadlines(await openDeadlinesOf(event.id, tx), ground.meetings, { ...ground, meetings }).filter(
+      ({ meetingId }) => !isCalledOff({ status: "OPEN" }, meetingOf.get(meetingId ?? "")),
+    )
+    const owners = before.participants.filter(({ id }) => moving.some(({ ownerId }) => ownerId === id))
+    const ids = owners.map(({ id }) => id)
+    const names = owners.map(({ name }) => name)
+    const words = say((t, locale) =>
+      t("onChange.deadlines.line", { count: moving.length, owners: ids.length, names: listed(names, locale) }),
+    )
+    return {
+      lines: moving.length > 0 ? [{ key: "deadlines", words }] : [],
+      told: toOwners(ids),
+      apply: async () => accept(ids),
+    }
+  },
+  undo: async (_, kept) => accept({ lines: [], told: toOwners(z.array(z.string()).parse(kept)) }),
+}
+
+/** The cards come first, so that they are taken back last: their task for the way back goes to whoever has them again. */
+export const onChange = { cards: cardTasks, roles: taskRoles, deadlines, areas: areaRoles } satisfies OnChange

@@ -1,0 +1,81 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf } from "@/lib/kernel/zoned"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { listedPeople } from "@/lib/core/people/queries/participants"
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayPlanTasks } from "../policy"
+import { taskRecords } from "../queries/tasks"
+import { remindersFor } from "../rules/reminders"
+import { dueText, isCalledOff, peopleOfTask } from "../rules/task"
+
+/** Days after an event for which its tasks are followed up. */
+const FOLLOWED = 180
+type Told = Record<string, number>
+
+async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
+  const eventId = event.id
+  const rows = await tx.task.findMany({
+    where: { eventId, status: { not: "DONE" } },
+    select: { id: true, told: true, meeting: { select: { title: true, cancelledAt: true } } },
+  })
+  const state = new Map(
+    rows.map((row) => [
+      row.id,
+      { told: row.told as Told, meeting: row.meeting?.title, cancelled: Boolean(row.meeting?.cancelledAt) },
+    ]),
+  )
+  const due = (await taskRecords(eventId, tx)).flatMap((task) => {
+    const known = state.get(task.id)
+    if (!known) return []
+    const reminders = remindersFor({ ...task, calledOff: isCalledOff(task, known) }, known.told, event, now)
+    return reminders.map((reminder) => ({ ...reminder, ...known, task }))
+  })
+  if (due.length === 0) return 0
+  const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])
+  const byPerson = groupedBy(due, ({ to }) => to)
+  const words = (locale: Locale, id: string) => {
+    const t = wordsFor(locale, "tasks")
+    const lines = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)].map(([task, reasons]) => {
+      const owner = task.ownerId === id ? "" : people.find((person) => person.id === task.ownerId)?.name
+      const why = listed(
+        reasons.map((reason) => t(`remind.${reason.why}`)),
+        locale,
+      )
+      return [why, task.title, reasons[0]?.meeting, dueText(task, event.zone, locale), owner]
+        .filter(Boolean)
+        .join(" · ")
+    })
+    return { title: t("remind.title"), body: t("remind.body"), lines }
+  }
+  for (const { told, mark } of due) told[mark] = now.getTime()
+  const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
+  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
+  return (
+    await tellPeople(tx, event, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
+  ).mails
+}
+
+/** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */
+export async function remindOfTasks(now: Date): Promise<number> {
+  const where = {
+    archivedAt: null,
+    OR: [{ kind: "office" }, { endsOn: { gte: dayAfter(dayOf(now, "UTC"), -FOLLOWED) } }],
+    tasks: { some: { status: { not: "DONE" as const }, ownerId: { not: null } } },
+  }
+  let mails = 0
+  for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
+    const done = await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
+      accept(await remindIn(tx, event, now)),
+    )
+    if (done.ok) mails += done.value
+  }
+  return mails
+}

@@ -1,0 +1,154 @@
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
+import { checkEvidence, evidenceName } from "../rules/evidence"
+import { checkResult, pictureType, worksOn } from "../rules/task"
+import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
+import { workerIn } from "./worker"
+
+type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
+
+/** A step of the work on a task, by its owner, backup or helpers, or by those who plan tasks. `decide` returns null when it is made already. */
+const step = (
+  action: string,
+  actor: Actor,
+  { eventId, taskId: id }: TaskAsk,
+  decide: (task: Prisma.TaskModel, tx: Tx) => Promise<Outcome<Next | null>>,
+) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
+    if (!task) return refuse({ code: "no_such_task" })
+    const theirs = worksOn(
+      { ...task, helperIds: task.helpers.map((helper) => helper.participationId) },
+      worker.value.id,
+    )
+    if (!theirs && !worker.value.plans)
+      return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
+    if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
+    const next = await decide(task, tx)
+    if (!next.ok || !next.value) return next.ok ? accept(null) : next
+    const { status, result } = await tx.task.update({
+      where: { id },
+      data: { ...next.value, revision: { increment: 1 } },
+    })
+    if (task.status === "DONE") await recountLeadTimes(tx, worker.value.event, { only: new Set([id]) })
+    await writeAudit(tx, actor, {
+      eventId,
+      action,
+      subject: { kind: "task", id, title: task.title },
+      before: pick(task, ["status", "result"]),
+      after: { status, result },
+    })
+    return accept(null)
+  })
+
+/** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
+export const acceptTask = (actor: Actor, ask: TaskAsk, now: Date) =>
+  step("task.accept", actor, ask, async ({ status }) =>
+    accept(status === "OPEN" ? { status: "ACCEPTED", acceptedAt: now } : null),
+  )
+
+/** Accepts all tasks of an event that the actor owns and still has to do. */
+export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date) =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const data = { status: "ACCEPTED", acceptedAt: now, revision: { increment: 1 } } as const
+    const tasks = await tx.task.updateManyAndReturn({
+      where: { ...STILL_TO_DO, eventId, ownerId: worker.value.id, status: "OPEN" },
+      data,
+    })
+    await writeAudits(
+      tx,
+      actor,
+      tasks.map(({ id, title }) => ({
+        eventId,
+        action: "task.accept",
+        subject: { kind: "task", id, title },
+        after: { status: data.status },
+      })),
+    )
+    return tasks.length > 0 ? accept(null) : refuse({ code: "no_such_task" })
+  })
+
+/** Keeps a file with a task. What somebody sends by link is summed over all their links, old and new. */
+async function keepFile(
+  tx: Tx,
+  actor: Actor,
+  { eventId, taskId }: TaskAsk,
+  name: string,
+  bytes: Uint8Array<ArrayBuffer>,
+): Promise<Outcome<null>> {
+  const sender = actor.kind === "delegate" ? actor.participationId : null
+  const [sent] = await tx.$queryRaw<{ bytes: number }[]>`
+    SELECT coalesce(sum(octet_length(bytes)), 0)::int AS bytes FROM "TaskFile" JOIN "Task" task ON task.id = "taskId"
+    WHERE "eventId" = ${eventId} AND sender = ${sender}`
+  const fits = checkEvidence(bytes, await tx.taskFile.count({ where: { taskId } }), sent?.bytes ?? 0)
+  if (!fits.ok) return fits
+  await tx.taskFile.create({
+    data: { taskId, name: evidenceName(name, bytes), bytes, sender },
+    select: { id: true },
+  })
+  return accept(null)
+}
+
+/** 办结, with what the task asks for. Refuses task_file_too_big, link_files_full, changed_meanwhile, and as `checkResult`. */
+export async function finishTask(
+  actor: Actor,
+  { result, file, ...ask }: FinishTaskAsk,
+  now: Date,
+): Promise<Outcome<null>> {
+  const bytes = file && new Uint8Array(await file.arrayBuffer())
+  return step("task.finish", actor, ask, async ({ proof, status }, tx) => {
+    if (status === "DONE") return refuse({ code: "changed_meanwhile" })
+    const sound = checkResult(proof, result, bytes !== undefined && pictureType(bytes) !== null)
+    if (!sound.ok) return sound
+    const kept = file && bytes && (await keepFile(tx, actor, ask, file.name, bytes))
+    if (kept && !kept.ok) return kept
+    return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
+  })
+}
+
+/** Finishes those of these tasks that are open, because what they were for is over. Callers have locked the event and check permissions. */
+export async function finishTasksIn(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  ids: readonly string[],
+  now: Date,
+): Promise<void> {
+  const tasks = await tx.task.updateManyAndReturn({
+    where: { eventId, id: { in: [...ids] }, status: { not: "DONE" } },
+    data: { status: "DONE", doneAt: now, doneBy: actor.name, revision: { increment: 1 } },
+  })
+  await writeAudits(
+    tx,
+    actor,
+    tasks.map(({ id, title, status }) => ({
+      eventId,
+      action: "task.finish",
+      subject: { kind: "task", id, title },
+      after: { status },
+    })),
+  )
+}
+
+/** Reopens a finished task. A lead time is counted anew. Its result stays in the audit log. */
+export const reopenTask = (actor: Actor, ask: TaskAsk) =>
+  step("task.reopen", actor, ask, async () => accept({ status: "OPEN", doneAt: null, doneBy: "", acceptedAt: null }))
+
+/** The path of the user's own page of tasks in an event, which has their calendar. Refuses no_such_task when they have none there. */
+export async function ownTaskPage(actor: UserActor, { eventId }: TemplateAsk): Promise<Outcome<{ path: string }>> {
+  const place = (await placesWithTasks(actor))?.find((candidate) => candidate.eventId === eventId)
+  if (!place) return refuse({ code: "no_such_task" })
+  const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])
+  return links.ok ? accept({ path: `${links.value[0]?.path}/tasks` }) : links
+}

@@ -1,0 +1,167 @@
+import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
+import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { clock } from "@/lib/platform/clock"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import { removeRows } from "@/lib/core/undo-steps/store/remove-rows"
+import { taskRecords } from "../queries/tasks"
+import { circleAmong } from "../rules/dependencies"
+import { peopleOfTask, workersOf } from "../rules/task"
+import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
+import { taskStepFormat } from "../schema/step"
+
+/** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
+export type TaskChange = {
+  readonly put?: readonly TaskRecord[]
+  readonly drop?: readonly string[]
+  readonly reason?: string
+  readonly typed?: TypedDue
+}
+export type OpenTasks = {
+  readonly tx: Tx
+  readonly event: EventHead
+  readonly tasks: Awaited<ReturnType<typeof taskRecords>>
+  readonly now: Date
+}
+export type TaskRefusal =
+  | { readonly code: "no_such_meeting" | "no_such_person" | "no_such_task" | "owner_not_staff" }
+  | { readonly code: "tasks_in_circle"; readonly names: readonly string[] }
+  | { readonly code: "too_many_tasks"; readonly most: number }
+
+export const MOST_TASKS = 5000
+const COLUMNS = Object.keys(taskRecord.shape).filter((name) => name !== "helperIds")
+const columnsOf = (table: string) => Prisma.raw(COLUMNS.map((name) => `${table}"${name}"`).join(", "))
+const AUDITED = [
+  "title",
+  "standard",
+  "meetingId",
+  "ownerId",
+  "backupId",
+  "leaderId",
+  "helperIds",
+  "dueAt",
+  "priority",
+  "area",
+  "status",
+  "result",
+] as const
+
+/** Refuses people who are not of this event, and `workers` who are not of its staff. */
+export async function checkTaskPeople(
+  tx: Tx,
+  eventId: string,
+  workers: readonly string[],
+  others: readonly string[],
+): Promise<Outcome<null, TaskRefusal>> {
+  const ids = [...new Set([...workers, ...others])]
+  const found = await tx.participation.findMany({
+    where: { id: { in: ids }, eventId },
+    select: { id: true, category: true, event: { select: { kind: true } } },
+  })
+  if (found.length !== ids.length) return refuse({ code: "no_such_person" })
+  // Whoever prepares a small meeting often takes part in it too.
+  return found.some(
+    ({ id, category, event }) => category !== "STAFF" && event.kind !== "meeting" && workers.includes(id),
+  )
+    ? refuse({ code: "owner_not_staff" })
+    : accept(null)
+}
+
+async function checkChange(
+  { tx, event, tasks }: OpenTasks,
+  after: readonly TaskRecord[],
+): Promise<Outcome<null, TaskRefusal>> {
+  const meetingIds = [...new Set(after.flatMap(({ meetingId }) => meetingId ?? []))]
+  if ((await tx.meeting.count({ where: { id: { in: meetingIds }, eventId: event.id } })) < meetingIds.length)
+    return refuse({ code: "no_such_meeting" })
+  const all = [...new Map([...tasks, ...after].map((task) => [task.id, task])).values()]
+  if (all.length > MOST_TASKS) return refuse({ code: "too_many_tasks", most: MOST_TASKS })
+  const circle = circleAmong(all)
+  if (circle.length > 0) return refuse({ code: "tasks_in_circle", names: circle.map(({ title }) => title) })
+  return checkTaskPeople(tx, event.id, after.flatMap(workersOf), after.flatMap(peopleOfTask))
+}
+
+/** Every change to the plan of tasks is written here, with its audit rows and its step for undo. Returns how many tasks changed. */
+export async function writeTasks(
+  open: OpenTasks,
+  actor: Actor,
+  action: string,
+  { put = [], drop = [], reason, typed }: TaskChange,
+): Promise<Outcome<number, TaskRefusal>> {
+  const {
+    tx,
+    event: { id: eventId },
+  } = open
+  const touched = new Set([...put.map(({ id }) => id), ...drop])
+  const old = new Map(open.tasks.filter(({ id }) => touched.has(id)).map((task) => [task.id, taskRecord.parse(task)]))
+  const after = put.map((task) => taskRecord.parse(task)).filter((task) => !isSame(task, old.get(task.id)))
+  const ids = [...after.map(({ id }) => id), ...drop]
+  const sound = await checkChange(open, after)
+  if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
+  await removeRows(
+    tx,
+    "Task",
+    drop.filter((id) => old.has(id)),
+  )
+  await tx.taskHelper.deleteMany({ where: { taskId: { in: ids } } })
+  await tx.$executeRaw`
+    INSERT INTO "Task" AS old ("eventId", ${columnsOf("")})
+    SELECT ${eventId}, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
+    ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
+  await tx.taskHelper.createMany({
+    data: after.flatMap(({ id, helperIds }) => helperIds.map((participationId) => ({ taskId: id, participationId }))),
+  })
+  const records = ids.map((id, at): AuditRecord => {
+    const was = old.get(id)
+    const is = after[at]
+    return {
+      eventId,
+      action,
+      subject: { kind: "task", id, title: (is ?? was)?.title ?? "" },
+      before: was && pick(was, AUDITED),
+      after: is && { ...pick(is, AUDITED), reason, _typed: typed },
+    }
+  })
+  await writeAudits(tx, actor, records)
+  const before = ids.flatMap((id) => old.get(id) ?? [])
+  const code = after.length === 0 ? "tasks_deleted" : before.length === 0 ? "tasks_added" : "tasks_changed"
+  const words = { code, title: records[0]?.subject.title, count: ids.length } as const
+  await keepStep(tx, actor, {
+    eventId,
+    area: "tasks",
+    words,
+    touched: ids,
+    data: taskStepFormat.freeze({ before, after }),
+  })
+  return accept(ids.length)
+}
+
+/** Opens the draft for its tasks. Refusals: no_such_event, not_allowed, event_archived. */
+export async function openTasks(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<OpenTasks, DraftRefusal>> {
+  const draft = await openDraft(tx, actor, eventId, "tasks")
+  return draft.ok
+    ? accept({ tx, event: draft.value.event, tasks: await taskRecords(eventId, tx), now: clock.now() })
+    : draft
+}
+
+/** Opens the tasks of an event, lets `decide` say what changes, and writes it, all or nothing. Returns `told` with the number of tasks. */
+export const planTasks = <Told extends object = object>(
+  actor: Actor,
+  eventId: string,
+  action: string,
+  decide: (open: OpenTasks) => Promise<Outcome<TaskChange & { told?: Told }>>,
+) =>
+  inTransaction<Outcome<Told & { tasks: number }>>(async (tx) => {
+    const open = await openTasks(tx, actor, eventId)
+    if (!open.ok) return open
+    const change = await decide(open.value)
+    if (!change.ok) return change
+    const written = await writeTasks(open.value, actor, action, change.value)
+    return written.ok ? accept({ ...(change.value.told as Told), tasks: written.value }) : written
+  })

@@ -1,0 +1,70 @@
+import { z } from "zod"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import {
+  binary,
+  cascading,
+  choice,
+  code,
+  flag,
+  id,
+  inEvent,
+  instantOf,
+  label,
+  named,
+  of,
+  perhaps,
+  personal,
+  prose,
+  thisTimeOnly,
+} from "@/lib/kernel/tables/columns"
+import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
+import { taskRecord } from "./schema"
+
+const task = taskRecord.shape
+const leads = {
+  ownerId: perhaps("Participation"),
+  backupId: perhaps("Participation"),
+  leaderId: perhaps("Participation"),
+}
+
+export const taskTables = {
+  Task: planTable(
+    {
+      ...inEvent,
+      title: prose(task.title),
+      standard: prose(task.standard),
+      meetingId: cascading(perhaps("Meeting")),
+      ...leads,
+      dueAt: instantOf(task.dueAt),
+      priority: code(task.priority),
+      area: code(task.area),
+      stage: code(task.stage),
+      proof: code(task.proof),
+      afterIds: code(task.afterIds),
+      position: code(task.position),
+      kind: code(task.kind),
+      leadDays: code(task.leadDays),
+      leadMinutes: code(task.leadMinutes),
+      status: code(task.status),
+      result: thisTimeOnly(personal(task.result)),
+      assignedAt: instantOf(task.assignedAt),
+      acceptedAt: thisTimeOnly(instantOf(task.acceptedAt)),
+      doneAt: thisTimeOnly(instantOf(task.doneAt)),
+      doneBy: thisTimeOnly(personal()),
+      told: thisTimeOnly(code(z.record(z.string(), z.number()).default({}))),
+      oneOff: flag,
+    },
+    {
+      internal: "createdAt revision",
+      staysBehind: ({ oneOff }) => oneOff,
+      nextTime: ({ ownerId }, { now }) => ({ status: "OPEN" as const, assignedAt: ownerId && now.toISOString() }),
+    },
+  ),
+  TaskHelper: planTable(
+    { taskId: of("Task"), participationId: of("Participation") },
+    { key: ["taskId", "participationId"] },
+  ),
+  TaskFile: recordTable({ id, taskId: of("Task"), name: prose(named), bytes: code(binary) }, { internal: "sender" }),
+  AreaLead: planTable({ eventId: of("Event"), area: choice(WORK_AREAS), ...leads }, { key: ["eventId", "area"] }),
+  TaskTemplate: localTable({ name: label(), rows: label() }, { belongsTo: "office", key: ["name"] }),
+}

@@ -1,0 +1,72 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { receiptRows } from "@/lib/core/notices/queries/receipts"
+import { importanceOf } from "@/lib/core/people/rules/heads"
+import { db } from "@/lib/platform/db"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+
+/** Minutes for which a call that was begun keeps others away. */
+const CALL_MINUTES = 5
+const SHOWN = 30
+
+/** Who is on the telephone with somebody, going by their latest call. */
+export const callerOf = (last: Prisma.PhoneCallModel | null | undefined, now: Date) =>
+  last?.result === "calling" && now.getTime() - last.at.getTime() < CALL_MINUTES * 60_000 ? last : null
+
+/**
+ * Whom to telephone about a notice (null: the published plan): the silent, and those who have not seen a change. By rank, then heads,
+ * then deputies; whoever is to be tried later comes last. Null unless the actor sends notices.
+ */
+export async function callListFor(actor: Actor, eventId: string, noticeId: string | null, now: Date) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !maySendNotices(actor, access.membership)) return null
+  const [receipts, calls] = await Promise.all([
+    receiptRows(db(), eventId, noticeId, true),
+    db().phoneCall.findMany({
+      where: { recipient: { notice: { eventId } } },
+      orderBy: [{ at: "desc" }, { id: "desc" }],
+      include: { recipient: { select: { participationId: true } } },
+    }),
+  ])
+  const callsTo = groupedBy(calls, ({ recipient }) => recipient.participationId)
+  const rows = receipts
+    .filter(({ standing, reach, noticeVersion }) => isOpen(standing) || ((noticeVersion ?? 0) > 1 && reach !== "seen"))
+    .map((row) => {
+      const own = callsTo.get(row.participationId) ?? []
+      const tries = own.filter(({ result, recipientId }) => result !== "calling" && recipientId === row.recipientId)
+      const nextAt = tries[0]?.nextAt
+      return { ...row, tries, caller: callerOf(own[0], now), nextAt: nextAt && nextAt > now ? nextAt : null }
+    })
+  rows.sort((a, b) => Number(a.nextAt) - Number(b.nextAt) || importanceOf(a) - importanceOf(b))
+  const shown = rows.slice(0, SHOWN)
+  const copies = await db().noticeRecipient.findMany({
+    where: { id: { in: shown.map(({ recipientId }) => recipientId) } },
+    select: { id: true, changes: true },
+  })
+  return {
+    ...access,
+    count: rows.length,
+    rows: shown.map((row) => ({
+      ...row,
+      changes:
+        (row.noticeVersion ?? 0) > 1
+          ? changesFormat.open(copies.find(({ id }) => id === row.recipientId)?.changes)
+          : [],
+    })),
+  }
+}
+
+/** The notices that want an answer, newest first; of published versions only the newest. Callers check permissions. */
+export async function askingNotices(eventId: string) {
+  const all = await db().notice.findMany({
+    where: { eventId, wantsAnswer: true },
+    select: { id: true, kind: true, title: true },
+    orderBy: { id: "desc" },
+    take: 100,
+  })
+  return all.filter((notice) => notice.kind === "EXPLICIT" || notice === all.find(({ kind }) => kind === "PUBLISHED"))
+}

@@ -1,0 +1,40 @@
+import { pick } from "@/lib/kernel/pick"
+import type { Participant } from "@/lib/core/people/schema"
+import { standingOf } from "@/lib/core/presence/rules/answer"
+import type { Said } from "@/lib/core/presence/rules/at-meeting"
+import { type UnitMember, unitReply } from "../schema"
+import { answersAgree, unitsOfPerson } from "./replies"
+
+type ReplyRow = Record<"participationId" | "authorName" | "presenceId" | "yieldsToId", string> & {
+  content: unknown
+  adopted: boolean
+}
+type AnswerRow = Pick<Said, "participationId" | "answer" | "decision" | "substituteName"> & { id: string }
+
+/** Those of these people whom a unit can answer for, with its stored reply and their own answer about the whole event. */
+export function unitMembers(
+  people: readonly Participant[],
+  replies: readonly ReplyRow[],
+  answers: readonly AnswerRow[],
+): UnitMember[] {
+  const replyOf = new Map(replies.map((row) => [row.participationId, row]))
+  const answerOf = new Map(answers.map((row) => [row.participationId, row]))
+  return people
+    .filter(({ category, standsForId }) => category !== "STAFF" && !standsForId)
+    .map((person) => {
+      const row = replyOf.get(person.id)
+      const own = answerOf.get(person.id)
+      const reply = row
+        ? { ...unitReply.parse(row.content), ...pick(row, ["authorName", "adopted", "presenceId"]) }
+        : null
+      const disputed = Boolean(reply && own && own.id !== row?.yieldsToId && !answersAgree(reply, own))
+      return {
+        ...pick(person, ["id", "name", "post", "category"]),
+        reply,
+        disputed,
+        units: unitsOfPerson(person),
+        presenceId: own?.id ?? "",
+        standing: own ? standingOf(own) : "unanswered",
+      }
+    })
+}

@@ -1,0 +1,57 @@
+import type { Say } from "next-intl"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { pick } from "@/lib/kernel/pick"
+import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
+import type { Participant } from "@/lib/core/people/schema"
+import type { AnswerFields } from "@/lib/core/presence/schema"
+import type { UnitMember, UnitReply } from "../schema"
+import { COUNTED_FIELDS, REPLY_FIELDS } from "../schema"
+/** The units that may answer for somebody: their delegation and their organisation. Staff and substitutes have none. */
+export const unitsOfPerson = ({ category, groupName, unit, standsForId }: Participant): string[] =>
+  category === "STAFF" || standsForId ? [] : [...new Set([groupName, unit])].filter(Boolean)
+
+export const answersAgree = (a: Pick<AnswerFields, "answer" | "substituteName">, b: typeof a): boolean =>
+  a.answer === b.answer && (a.answer !== "SUBSTITUTE" || a.substituteName === b.substituteName)
+
+export const REPLY_NEEDS = ["arrival", "plate", "diet", "wheelchair", ...COUNTED_FIELDS, "remark"] as const
+
+/** What a reply asks the office to arrange. */
+export const needsOfReply = (reply: UnitReply) =>
+  pick(
+    reply,
+    REPLY_NEEDS.filter((field) => reply[field]),
+  )
+
+export const memberSeen = ({ reply, presenceId }: UnitMember): string =>
+  fingerprint(JSON.stringify([reply, presenceId]))
+
+/** A field of a reply as it stands in a cell. */
+export function replyCell(reply: UnitReply, field: keyof UnitReply, t: Say<"units">): string | number {
+  if (field === "answer") return t(`values.${reply.answer}`)
+  if (field === "diet") return reply.diet && t(`values.${reply.diet}`)
+  return field === "wheelchair" ? (reply.wheelchair ? t("values.yes") : "") : reply[field] || ""
+}
+
+/** What a reply says, in one line. */
+export const replyText = (
+  reply: UnitReply,
+  t: Say<"units">,
+  fields: readonly (keyof UnitReply)[] = REPLY_FIELDS,
+): string =>
+  fields
+    .filter((field) => reply[field])
+    .map((field) =>
+      field === "answer" ? replyCell(reply, field, t) : `${t(`fields.${field}`)} ${replyCell(reply, field, t)}`,
+    )
+    .join(" · ")
+
+/** The list against the receipts, and who comes along with those who are not on leave. */
+export function unitTotals(members: readonly UnitMember[]) {
+  const coming = members.flatMap(({ reply, standing }) => (standing !== "onLeave" && reply) || [])
+  const sum = (field: (typeof COUNTED_FIELDS)[number]): number => coming.reduce((all, reply) => all + reply[field], 0)
+  return {
+    ...sumOf(tallyByGroup(members.map(({ standing }) => ({ standing, groupId: null })))),
+    along: sum("companions") + sum("helpers") + sum("drivers"),
+    nights: sum("nights"),
+  }
+}

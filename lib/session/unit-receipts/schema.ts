@@ -1,0 +1,90 @@
+import { z } from "zod"
+import { reportFormat } from "@/lib/session/documents/schema/report"
+import { idInput } from "@/lib/core/events/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Standing } from "@/lib/core/presence/rules/answer"
+import { answerFields } from "@/lib/core/presence/schema"
+import { someId } from "@/lib/session/tasks/schema"
+
+const words = (most: number) => z.string().trim().max(most).default("")
+const upTo = (most: number) =>
+  z
+    .union([
+      z.number(),
+      z
+        .string()
+        .trim()
+        .regex(/^\d{0,2}$/)
+        .transform(Number),
+    ])
+    .pipe(z.int().min(0).max(most))
+    .default(0)
+
+export const MOST_COUNTED = { nights: 60, companions: 9, helpers: 9, drivers: 9 } as const
+
+/** What a unit says of one person. It is stored: only add to it, with defaults. */
+export const unitReply = answerFields.extend({
+  arrival: words(40),
+  plate: words(20),
+  /** Nights of lodging. */
+  nights: upTo(MOST_COUNTED.nights),
+  diet: z.enum(["", "halal", "vegetarian"]).default(""),
+  wheelchair: z.coerce.boolean().default(false),
+  /** How many come along. */
+  companions: upTo(MOST_COUNTED.companions),
+  helpers: upTo(MOST_COUNTED.helpers),
+  drivers: upTo(MOST_COUNTED.drivers),
+  remark: words(200),
+})
+export type UnitReply = z.output<typeof unitReply>
+export const REPLY_FIELDS = unitReply.keyof().options
+export const COUNTED_FIELDS = ["nights", "companions", "helpers", "drivers"] as const
+
+export const replyLine = unitReply.extend({ participationId: idInput })
+export type ReplyLine = z.output<typeof replyLine>
+
+/** Somebody of a unit, with where they stand to the event and what the unit said. `disputed`: the two differ, and the office has not chosen. */
+export type UnitMember = Pick<Participant, "id" | "name" | "post" | "category"> & {
+  readonly units: readonly string[]
+  readonly standing: Standing
+  readonly presenceId: string
+  readonly reply:
+    | (UnitReply & { readonly authorName: string; readonly adopted: boolean; readonly presenceId: string })
+    | null
+  readonly disputed: boolean
+}
+
+export const AGENT_ROLES = ["liaison", "approver"] as const
+const inEvent = z.object({ eventId: idInput })
+
+export const unitAgentAsk = inEvent.extend({
+  unit: z.string().min(1).max(200),
+  role: z.enum(AGENT_ROLES),
+  participationId: someId,
+})
+export const repliesAsk = inEvent.extend({ lines: z.array(replyLine).min(1).max(500) })
+export const repliesFileAsk = inEvent.extend({ file: z.file() })
+/** `seen`: the fingerprint of the member as they were shown. */
+export const settleReplyAsk = inEvent.extend({
+  participationId: idInput,
+  how: z.enum(["own", "unit", "adopt"]),
+  seen: z.string().max(40),
+})
+export const endorseAsk = inEvent.extend({
+  presenceId: idInput,
+  decision: z.enum(["APPROVED", "REFUSED"]),
+  note: words(500),
+})
+export const unitPaperAsk = z.object({ eventId: z.string(), unit: z.string(), format: reportFormat })
+
+/** `calling` keeps others from calling the same person. `told`: they now know of a change. */
+export const callResult = z.enum(["calling", "attends", "leave", "told", "noAnswer", "later"])
+export const callAsk = inEvent.extend({
+  recipientId: idInput,
+  result: callResult,
+  note: words(300),
+  minutes: z.int().min(1).max(1440).default(30),
+})
+
+/** `participationId`: one who is silent, or "all" of them. */
+export const noticeReplyAsk = answerFields.extend({ eventId: idInput, noticeId: idInput, participationId: idInput })

@@ -1,0 +1,165 @@
+import type { z } from "zod"
+import { recordLook, writeAudit } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
+import { receiptRows } from "@/lib/core/notices/queries/receipts"
+import { enterAnswerIn } from "@/lib/core/notices/store/answer"
+import { noticeCopy } from "@/lib/core/notices/store/open"
+import { remindRows } from "@/lib/core/notices/store/remind"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { lookAtPhone } from "@/lib/core/people/store/reveal"
+import type { Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import { answerFields } from "@/lib/core/presence/schema"
+import { callerOf } from "../queries/calls"
+import { SILENT, unitAgentsOf, unitMembersOf } from "../queries/units"
+import type { callAsk } from "../schema"
+
+const HOUR = 3_600_000
+
+async function tellLiaisons(
+  tx: Tx,
+  event: EventHead,
+  silent: readonly ReceiptRow[],
+  key: string,
+  now: Date,
+): Promise<void> {
+  const liaisons = groupedBy(
+    (await unitAgentsOf(event.id, tx)).filter(({ role }) => role === "liaison"),
+    ({ participationId }) => participationId,
+  )
+  const members = await unitMembersOf(
+    event.id,
+    tx,
+    silent.map(({ participationId }) => participationId),
+  )
+  const namesFor = (id: string): string[] =>
+    members.filter(({ units }) => liaisons.get(id)?.some(({ unit }) => units.includes(unit))).map(({ name }) => name)
+  const words = (locale: Locale, id: string) => ({
+    title: wordsFor(locale, "units")("silent", { count: namesFor(id).length }),
+    body: silent[0]?.noticeTitle ?? "",
+    lines: [listed(namesFor(id), locale)],
+  })
+  await tellPeople(tx, event, { key, to: [...liaisons.keys()].filter((id) => namesFor(id).length > 0), words }, now)
+}
+
+async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
+  const { ladder } = event.settings.notices
+  for (const { id, title, answerBy, chasedAt, createdAt } of await tx.notice.findMany({
+    where: { eventId: event.id, wantsAnswer: true, answerBy: { gt: new Date(now.getTime() - HOUR) } },
+  })) {
+    // A step whose time had passed when the notice was sent is not taken.
+    const due = ladder.filter(
+      ({ hours }) =>
+        Number(answerBy) - hours * HOUR > Number(chasedAt ?? createdAt) &&
+        Number(answerBy) - hours * HOUR <= Number(now),
+    )
+    if (due.length === 0) continue
+    const ids = await tx.$queryRaw<
+      { id: string }[]
+    >`SELECT r.id FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" WHERE n.id = ${id} AND ${SILENT}`
+    const quiet = new Set(ids.map((row) => row.id))
+    const silent = (await receiptRows(tx, event.id, id, false)).filter(
+      ({ recipientId, standing }) => quiet.has(recipientId) && isOpen(standing),
+    )
+    const reminder = due.findLast(({ step }) => step === "remind")
+    if (reminder)
+      await remindRows(
+        tx,
+        event,
+        silent,
+        { occasion: `${reminder.hours}h`, turn: 1 + ladder.filter(({ step }) => step === "remind").indexOf(reminder) },
+        now,
+      )
+    if (due.some(({ step }) => step === "liaison")) await tellLiaisons(tx, event, silent, `unit:${newId()}`, now)
+    await tx.notice.update({ where: { id }, data: { chasedAt: now } })
+    await writeAudit(tx, THE_PROGRAM, {
+      eventId: event.id,
+      action: "notice.remind",
+      subject: { kind: "notice", id, title },
+      after: { people: silent.length },
+    })
+  }
+  for (const { id, name, approvers, saidAt } of await awaitingHeads(event, tx)) {
+    const words = (locale: Locale) => ({ title: wordsFor(locale, "units")("toEndorse"), body: name, lines: [] })
+    if (Number(now) - Number(saidAt) < HOUR)
+      await tellPeople(tx, event, { key: `leave:${id}`, to: approvers, words }, now)
+  }
+}
+
+/** Takes the steps of each event's ladder that have come due, and tells heads of new requests for leave. Safe on several servers. */
+export async function chaseTheSilent(now: Date): Promise<void> {
+  const recent = { gt: new Date(now.getTime() - HOUR) }
+  const where = {
+    archivedAt: null,
+    OR: [
+      { notices: { some: { answerBy: recent } } },
+      { participations: { some: { presence: { some: { decision: "PENDING" as const, saidAt: recent } } } } },
+    ],
+  }
+  for (const { id } of await db().event.findMany({ where, select: { id: true } }))
+    await inEventAs(THE_PROGRAM, id, maySendNotices, async (tx, event) => accept(await chaseIn(tx, event, now)))
+}
+
+/** Begins a call, which shows the number and is recorded as a look at it, or records what came of it, with the answer it brought. Refusals: no_such_notice, being_called, and as `decideAnswer`. */
+export const recordCall = (
+  actor: Actor,
+  { eventId, recipientId, result, note, minutes }: z.output<typeof callAsk>,
+  now: Date,
+) =>
+  inEventAs(actor, eventId, maySendNotices, async (tx): Promise<Outcome<null>> => {
+    const copy = await noticeCopy(tx, recipientId)
+    if (copy?.notice.eventId !== eventId) return refuse({ code: "no_such_notice" })
+    const { participationId } = copy
+    const caller = callerOf(
+      await tx.phoneCall.findFirst({
+        where: { recipient: { participationId } },
+        orderBy: [{ at: "desc" }, { id: "desc" }],
+      }),
+      now,
+    )
+    if (caller && caller.authorId !== actorId(actor)) return refuse({ code: "being_called", name: caller.authorName })
+    if (result === "calling") {
+      const { person } = await tx.participation.findUniqueOrThrow({
+        where: { id: participationId },
+        select: { person: true },
+      })
+      if (person.phone !== "") await recordLook(tx, actor, lookAtPhone(eventId, participationId, person.name), now)
+    }
+    if (result === "attends" || result === "leave") {
+      const receipt = await enterAnswerIn(
+        tx,
+        actor,
+        recipientId,
+        answerFields.parse({ answer: result === "leave" ? "LEAVE" : "ATTEND", reason: note }),
+        now,
+      )
+      if (!receipt.ok) return receipt
+    }
+    if (result === "told") {
+      await tx.noticeRecipient.updateMany({ where: { id: recipientId, readAt: null }, data: { readAt: now } })
+      await writeAudit(tx, actor, {
+        eventId,
+        action: "receipt.update",
+        subject: { kind: "participation", id: participationId, title: "" },
+      })
+    }
+    const nextAt = result === "noAnswer" || result === "later" ? new Date(now.getTime() + minutes * 60_000) : null
+    await tx.phoneCall.create({
+      data: { recipientId, result, note, nextAt, authorId: actorId(actor), authorName: actor.name, at: now },
+    })
+    return accept(null)
+  })

@@ -1,0 +1,46 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { accept } from "@/lib/kernel/outcome"
+import { passingRoles } from "@/lib/core/contracts/roles"
+import type { OnChange } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { unitAgentsOf } from "../queries/units"
+import { unitsOfPerson } from "../rules/replies"
+
+const say = wordsOf("units")
+
+/** Who acts for a unit is replaced when they are away for the whole event: by a colleague, or by somebody of the unit. */
+const agents = passingRoles({
+  title: () => say((t) => t("onChange.title")),
+  page: "notices/units",
+  async held({ person, substitute, covers, others }, { event }, tx) {
+    const own = (await unitAgentsOf(event.id, tx)).filter(({ participationId }) => participationId === person.id)
+    return (covers(null) ? own : []).map(({ unit, role }) => {
+      const people = others(null)
+      const colleagues = role === "liaison" && person.category === "STAFF"
+      const staff = colleagues ? people.filter(({ category }) => category === "STAFF") : []
+      return {
+        key: `${role} ${unit}`,
+        name: say((t) =>
+          t("onChange.role", { unit, role: t(role === "liaison" ? "roles.liaison" : "roles.approver") }),
+        ),
+        successors: [
+          ...new Set([
+            ...staff,
+            ...people.filter((other) => other === substitute || unitsOfPerson(other).includes(unit)),
+          ]),
+        ],
+      }
+    })
+  },
+  async pass({ tx, actor, event: { id: eventId } }, { key, from, to }) {
+    const [role = "", ...words] = key.split(" ")
+    const unit = words.join(" ")
+    const where = { eventId, unit, role, participationId: from?.id }
+    const { count } = await tx.unitAgent.updateMany({ where, data: { participationId: to?.id } })
+    const subject = { kind: "group", id: eventId, title: unit }
+    if (count > 0) await writeAudit(tx, actor, { eventId, action: `unit.${role}`, subject, after: { name: to?.name } })
+    return accept(count > 0)
+  },
+})
+
+export const onChange = { agents } satisfies OnChange

@@ -1,0 +1,177 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import { handOutReport } from "@/lib/session/documents/store/report"
+import { mayRunEvent } from "@/lib/core/events/policy"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { aboutOfNotice } from "@/lib/core/notices/store/answer"
+import { patchParticipant } from "@/lib/core/people/store/edit"
+import type { Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { decideAnswer } from "@/lib/core/presence/rules/answer"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import type { AnswerFields } from "@/lib/core/presence/schema"
+import type { About } from "@/lib/core/presence/store/say"
+import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
+import { workerIn } from "@/lib/session/tasks/store/worker"
+import { openNoticesOf } from "../queries/open-notices"
+import { answerableBy, unitMembersOf } from "../queries/units"
+import { memberSeen, needsOfReply } from "../rules/replies"
+import { replyTable } from "../rules/sheet"
+import { type noticeReplyAsk, type repliesAsk, type settleReplyAsk, type unitPaperAsk, unitReply } from "../schema"
+
+const aboutEvent = { ...WHOLE_EVENT, noticeId: null }
+
+async function sayForMember(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  id: string,
+  answer: { about: About; fields: AnswerFields },
+  now: Date,
+) {
+  const person = await lockPresence(tx, eventId, id)
+  return person
+    ? sayPresence(tx, actor, person, { ...answer, seenVersion: null }, now)
+    : refuse({ code: "no_such_person" })
+}
+
+/**
+ * Takes a unit's receipt, all lines or none. It becomes the answer of those who have given none themselves; an answer of their own
+ * is never overwritten. Refusals: not_allowed, no_such_person, and those of `decideAnswer` and `lockForDay`.
+ */
+export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof repliesAsk>, now: Date) =>
+  inTransaction<Outcome<number>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const found = await answerableBy(actor, eventId, tx)
+    if (!found) return refuse({ code: "not_allowed" })
+    for (const { participationId, ...content } of lines) {
+      const member = found.members.find(({ id }) => id === participationId)
+      if (!member) return refuse({ code: "no_such_person" })
+      const sound = decideAnswer(null, content, member.category)
+      if (!sound.ok) return sound
+      const { reply } = member
+      // The same file sent again asks for nothing again, also after a refusal.
+      if (reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)) continue
+      const receipt =
+        member.presenceId === "" || member.presenceId === reply?.presenceId
+          ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
+          : null
+      if (receipt && !receipt.ok) return receipt
+      const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
+      const data = {
+        content,
+        adopted,
+        authorName: actor.name,
+        at: now,
+        presenceId: receipt?.value.presenceId ?? "",
+        yieldsToId: "",
+      }
+      await tx.unitReply.upsert({ where: { participationId }, create: { ...data, participationId }, update: data })
+      await writeAudit(tx, actor, {
+        eventId,
+        action: "receipt.update",
+        subject: { kind: "participation", id: participationId, title: member.name },
+        after: { answer: content.answer },
+      })
+    }
+    return accept(lines.length)
+  })
+
+/**
+ * Chooses between somebody's own answer and their unit's, or adopts what the unit says of diet, wheelchair and companions as the
+ * person's data. What the receipt leaves empty stays as it is. Refuses changed_meanwhile.
+ */
+export const settleReply = (
+  actor: Actor,
+  { eventId, participationId, how, seen }: z.output<typeof settleReplyAsk>,
+  now: Date,
+) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx): Promise<Outcome<null>> => {
+    const [member] = await unitMembersOf(eventId, tx, [participationId])
+    if (!member?.reply || memberSeen(member) !== seen) return refuse({ code: "changed_meanwhile" })
+    const { reply } = member
+    const patch = pick(
+      reply,
+      (["diet", "wheelchair", "companions"] as const).filter((field) => reply[field]),
+    )
+    const patched = how === "adopt" ? await patchParticipant(tx, actor, { eventId, id: participationId, patch }) : null
+    if (patched && !patched.ok) return patched
+    const receipt =
+      how === "unit"
+        ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: reply }, now)
+        : null
+    if (receipt && !receipt.ok) return receipt
+    await tx.unitReply.update({
+      where: { participationId },
+      data: {
+        own: { yieldsToId: member.presenceId },
+        unit: { presenceId: receipt?.value.presenceId },
+        adopt: { adopted: true },
+      }[how],
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "receipt.check",
+      subject: { kind: "participation", id: participationId, title: member.name },
+    })
+    return accept(null)
+  })
+
+/** The receipt of a unit ("" for all), to fill in. Refuses nothing_to_print. */
+export async function printReceipt(
+  actor: Actor,
+  { eventId, unit, format }: z.output<typeof unitPaperAsk>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const found = await answerableBy(actor, eventId)
+  const members = found?.members.filter(({ units }) => unit === "" || units.includes(unit)) ?? []
+  if (!found || members.length === 0) return refuse({ code: "nothing_to_print" })
+  const t = wordsFor(when.locale, "units")
+  const blocks: ReportBlock[] = [
+    replyTable(members, t, format === "pdf"),
+    { kind: "signatures", labels: [t("signedBy"), t("seal")] },
+  ]
+  const report = {
+    blocks,
+    landscape: true,
+    title: t("title"),
+    subtitle: `${found.event.title} ${unit || listed(found.units, when.locale)}`,
+  }
+  return handOutReport(actor, found.event, { report, format, people: members.map(({ id }) => id) }, when)
+}
+
+/**
+ * A liaison's answer to a notice about one meeting or one question, only for those who are still silent. Refusals: not_allowed,
+ * changed_meanwhile, substitute_for_one, and those of `decideAnswer`.
+ */
+export const replyToNotice = (
+  actor: Actor,
+  { eventId, noticeId, participationId, ...fields }: z.output<typeof noticeReplyAsk>,
+  now: Date,
+) =>
+  inTransaction<Outcome<number>>(async (tx) => {
+    const worker = await workerIn(tx, actor, eventId)
+    if (!worker.ok) return worker
+    const found = await answerableBy(actor, eventId, tx)
+    if (!found) return refuse({ code: "not_allowed" })
+    const notice = (await openNoticesOf(eventId, found.members, now, tx)).find(({ id }) => id === noticeId)
+    const people = notice?.silent.filter(({ id }) => participationId === "all" || id === participationId) ?? []
+    if (!notice || people.length === 0) return refuse({ code: "changed_meanwhile" })
+    if (people.length > 1 && fields.answer === "SUBSTITUTE") return refuse({ code: "substitute_for_one" })
+    for (const { id } of people) {
+      const receipt = await sayForMember(tx, actor, eventId, id, { about: aboutOfNotice(notice), fields }, now)
+      if (!receipt.ok) return receipt
+    }
+    return accept(people.length)
+  })

@@ -1,8 +1,0 @@
-import { mayEditArea } from "@/lib/events/policy"
-import type { Membership } from "@/lib/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
-
-export const mayPlanTasks = (actor: Actor, membership: Membership): boolean => mayEditArea(actor, membership, "tasks")
-
-/** Everybody in an event but door staff. */
-export const mayReadTasks = (actor: Actor): boolean => !(actor.kind === "user" && actor.role === "DOOR")

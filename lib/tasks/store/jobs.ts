@@ -1,4 +1,0 @@
-import type { Job } from "@/lib/nouns/schema"
-import { remindOfTasks } from "./remind"
-
-export const jobs: readonly Job[] = [{ name: "task_reminders", everySeconds: 300, run: remindOfTasks }]

@@ -1,9 +1,0 @@
-import type { Noun } from "@/lib/nouns/schema"
-import { venueFacts } from "./facts"
-import { venueTables } from "./tables"
-
-export const venues = {
-  name: "venues",
-  tables: venueTables,
-  facts: venueFacts,
-} satisfies Noun

@@ -1,0 +1,110 @@
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { db } from "@/lib/platform/db"
+import type { Caller } from "@/lib/integration/tokens/schema"
+import { pageOfRows } from "../rules/cursor"
+import { during, iso, type Paging } from "../schema/common"
+import { eventFilter, eventRow, meetingFilter, meetingRow } from "../schema/meetings"
+import { collection, readOne } from "./collection"
+
+/** The events that the actor sees, without the container of the office's duty. */
+export const shownEvents = (actor: Actor): Prisma.EventWhereInput => ({
+  ...visibleEvents(actor),
+  NOT: { kind: "office" },
+})
+
+export const events = collection({
+  table: "Event",
+  path: "/events",
+  area: "meetings",
+  names: ["Event", "Events"],
+  description: "The events that the account may see. Every meeting belongs to one.",
+  row: eventRow,
+  filter: eventFilter,
+  read: async ({ actor }, slice, filter) => {
+    const where = { ...slice.where, ...filter, ...shownEvents(actor) }
+    const rows = await db().event.findMany({ ...slice, where, omit: { settings: true } })
+    const versions = await db().planVersion.groupBy({
+      by: ["eventId"],
+      where: { eventId: { in: rows.map(({ id }) => id) }, status: "PUBLISHED" },
+      _max: { number: true },
+    })
+    const published = new Map(versions.map(({ eventId, _max }) => [eventId, _max.number]))
+    return rows.map((event) => ({
+      ...pick(event, ["id", "kind", "title", "shortTitle", "startsOn", "endsOn", "zone", "bodyId"]),
+      archived: event.archivedAt !== null,
+      publishedVersion: published.get(event.id) ?? null,
+    }))
+  },
+})
+
+export const meetings = collection({
+  table: "Meeting",
+  path: "/meetings",
+  area: "meetings",
+  names: ["Meeting", "Meetings"],
+  description: "Meetings as the office's schedule has them, with changes that are not published yet.",
+  row: meetingRow,
+  filter: meetingFilter,
+  hasExternalIds: true,
+  read: async ({ actor }, slice, { eventId, roomId, ...period }) => {
+    const rows = await db().meeting.findMany({
+      ...slice,
+      where: { ...slice.where, eventId, roomId, ...during(period), event: shownEvents(actor) },
+      include: { event: { select: { kind: true } }, agenda: { select: { title: true }, orderBy: { position: "asc" } } },
+    })
+    const stateOf = await meetingStates({ meetingIds: rows.map(({ id }) => id) })
+    return rows.map((meeting) => ({
+      ...pick(meeting, ["id", "eventId", "parentId", "title", "kind", "roomId", "note", "revision"]),
+      small: meeting.event.kind === "meeting",
+      startsAt: iso(meeting.startsAt),
+      endsAt: iso(meeting.endsAt),
+      agenda: meeting.agenda.map(({ title }) => title),
+      state: stateOf(meeting.id).phase,
+      cancelled: meeting.cancelledAt !== null,
+    }))
+  },
+})
+
+/** The list of an event, with the fields that everybody in it sees. Refuses no_such_record. */
+export async function participantsOf(caller: Caller, eventId: string, paging: Paging): Promise<Outcome<unknown>> {
+  const event = await readOne(events, caller, eventId)
+  if (!event.ok) return event
+  const rows = await db().participation.findMany({
+    where: { eventId },
+    select: {
+      id: true,
+      personId: true,
+      category: true,
+      person: { select: { name: true, unit: true, post: true } },
+      group: { select: { name: true } },
+    },
+  })
+  const shown = rows.map(({ person, group, ...place }) => ({ ...place, ...person, group: group?.name ?? "" }))
+  return pageOfRows(shown, ({ id }) => id, paging)
+}
+
+/** The seats of a meeting in the newest published version. Refusals: no_such_record, meeting_not_published. */
+export async function seatsOf(caller: Caller, meetingId: string, paging: Paging): Promise<Outcome<unknown>> {
+  const meeting = await readOne(meetings, caller, meetingId)
+  if (!meeting.ok) return meeting
+  const version = await latestPublished(db(), meeting.value.eventId)
+  if (!version?.snapshot.meetings.some(({ id }) => id === meetingId)) return refuse({ code: "meeting_not_published" })
+  const people = new Map(version.snapshot.people.map((person) => [person.id, person]))
+  const seats = version.snapshot.seating.find((seating) => seating.meetingId === meetingId)?.seats ?? []
+  const rows = seats.flatMap((seat) => {
+    const person = people.get(seat.participationId)
+    if (!person) return []
+    return {
+      ...pick(person, ["personId", "name", "unit", "post"]),
+      ...pick(seat, ["seatId", "section", "row", "label"]),
+    }
+  })
+  const page = pageOfRows(rows, ({ seatId }) => seatId, paging)
+  return page.ok ? accept({ ...page.value, version: version.number }) : page
+}

@@ -1,0 +1,69 @@
+import { z } from "zod"
+import { DAY_STANDINGS } from "@/lib/day/attendance/schema/register"
+import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { ANSWERS, answerFields } from "@/lib/core/presence/schema"
+import { idOf, instant, instantInput, privateText, text } from "./common"
+
+export const receiptRow = z.object({
+  id: z.string(),
+  eventId: z.string(),
+  personId: z.string(),
+  meetingId: z.string().nullable(),
+  noticeId: z.string().nullable(),
+  from: instant.nullable().describe("Without a meeting, a notice or these times it is about the whole event."),
+  to: instant.nullable(),
+  answer: z.enum(ANSWERS),
+  decision: z.enum(["PENDING", "APPROVED", "REFUSED"]).nullable(),
+  substituteName: z.string(),
+  substitutePost: z.string(),
+  saidAt: instant,
+  endedAt: instant.nullable().describe("When it was taken back, or replaced by a newer receipt."),
+  reason: privateText,
+  decisionNote: privateText,
+  substitutePhone: privateText,
+})
+export const receiptFilter = z.object({ eventId: idInput.optional(), personId: idInput.optional() })
+
+export const newReceipt = z
+  .strictObject({
+    personId: idOf("a person"),
+    meetingId: idInput.optional().describe("The meeting that it is about. Give either this or `eventId`."),
+    eventId: idInput.optional().describe("The event that it is about."),
+    day: calendarDay.optional().describe("With `eventId`: it is about this day alone."),
+    ...answerFields.shape,
+  })
+  .refine(({ meetingId, eventId, day }) => (meetingId ? !eventId && !day : Boolean(eventId)), {
+    path: ["meetingId"],
+    message: "Give either meetingId, or eventId and perhaps day.",
+  })
+export type NewReceipt = z.output<typeof newReceipt>
+
+export const newDecision = z.strictObject({
+  decision: z.enum(["APPROVED", "REFUSED"]),
+  note: text(500).default("").describe("A refusal needs it."),
+})
+
+const DIRECTIONS = ["IN", "OUT"] as const
+
+export const attendanceRow = z
+  .object({
+    personId: z.string(),
+    name: z.string(),
+    unit: z.string(),
+    expected: z.boolean(),
+    came: z.boolean(),
+    standing: z.enum(DAY_STANDINGS),
+    arrivedAt: instant.nullable(),
+    leftAt: instant.nullable(),
+    checkIns: z.array(z.object({ id: z.string(), kind: z.enum(DIRECTIONS), at: instant })),
+  })
+  .meta({ id: "Attendance" })
+
+const reason = text(200).min(2).default("API").describe("It stands in the register beside the entry.")
+export const newCheckIn = z.strictObject({
+  personId: idOf("a person"),
+  kind: z.enum(DIRECTIONS).default("IN"),
+  at: instantInput.optional().describe("Now, if it is left out or lies ahead."),
+  reason,
+})
+export const voidCheckInAsk = z.strictObject({ reason })

@@ -1,0 +1,91 @@
+import { z } from "zod"
+import { EVENT_KINDS, idInput } from "@/lib/core/events/schema"
+import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"
+import { CATEGORIES } from "@/lib/core/people/schema/fields"
+import { LONGEST_AGENDA_ITEM, MOST_AGENDA_ITEMS, MOST_PEOPLE } from "@/lib/workflows/small-meetings/schema"
+import { idOf, instant, isoDate, pageOf, period, text, withExternalId, withRevision } from "./common"
+import { times } from "./rooms"
+
+export const eventRow = z.object({
+  id: z.string(),
+  kind: z
+    .string()
+    .describe("`event` for a session and the like, `meeting` for the frame of one small meeting, or `visit`."),
+  title: z.string(),
+  shortTitle: z.string(),
+  startsOn: isoDate,
+  endsOn: isoDate,
+  zone: z.string(),
+  bodyId: z.string().nullable(),
+  archived: z.boolean(),
+  publishedVersion: z.int().nullable(),
+})
+export const eventFilter = z.object({ kind: z.enum(EVENT_KINDS).exclude(["office"]).optional() })
+
+export const participantRow = z
+  .object({
+    id: z.string().describe("Of the person's place in this event."),
+    personId: z.string(),
+    name: z.string(),
+    unit: z.string(),
+    post: z.string(),
+    category: z.enum(CATEGORIES),
+    group: z.string().describe("Their delegation or work group."),
+  })
+  .meta({ id: "Participant" })
+
+export const meetingRow = z.object({
+  id: z.string(),
+  eventId: z.string(),
+  parentId: z.string().nullable(),
+  small: z.boolean().describe("A meeting of its own, and no part of a larger event."),
+  title: z.string(),
+  kind: z.string(),
+  startsAt: instant.nullable(),
+  endsAt: instant.nullable(),
+  roomId: z.string().nullable(),
+  agenda: z.array(z.string()),
+  note: z.string(),
+  state: z.enum(MEETING_PHASES),
+  cancelled: z.boolean(),
+  revision: z.int(),
+})
+export const meetingFilter = period.extend({ eventId: idInput.optional(), roomId: idInput.optional() })
+
+const meetingFields = z.strictObject({
+  title: text(120).min(1),
+  roomId: idOf("a room"),
+  ...times,
+  personIds: z.array(idInput).max(MOST_PEOPLE).optional().describe("Who attends (出席), by rank."),
+  observerIds: z.array(idInput).max(MOST_PEOPLE).optional().describe("Who sits in (列席)."),
+  chairId: idInput.optional().describe("One of those who come. Without it the first of them chairs."),
+  agenda: z.array(text(LONGEST_AGENDA_ITEM).min(1)).max(MOST_AGENDA_ITEMS).optional(),
+  note: text(2000).optional(),
+  contactName: text(50).optional(),
+  contactPhone: text(30).optional(),
+  ...withExternalId,
+})
+export const newMeeting = meetingFields.extend({
+  bodyId: idInput.optional().describe("The body whose meeting it is. Its members come, before `personIds`."),
+})
+export const meetingChange = meetingFields.partial().extend(withRevision)
+
+export const noticeResult = z.object({
+  people: z.int().describe("How many were told. 0 when nothing has changed since the last notice."),
+  checkerName: z.string().nullable().describe("Who has to check it before it goes out."),
+})
+
+export const seatPage = pageOf(
+  z
+    .object({
+      personId: z.string(),
+      name: z.string(),
+      unit: z.string(),
+      post: z.string(),
+      seatId: z.string(),
+      section: z.string(),
+      row: z.string(),
+      label: z.string(),
+    })
+    .meta({ id: "Seat" }),
+).extend({ version: z.int().describe("The published version that has these seats.") })

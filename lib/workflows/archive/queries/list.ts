@@ -1,0 +1,55 @@
+import { mayRunEvent, RUNS_EVENT } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+
+/** A filter for the events whose archives the actor may see. */
+export function eventsRunBy(actor: UserActor): Prisma.EventWhereInput {
+  if (mayRunEvent(actor, { areas: [] })) return visibleEvents(actor)
+  const holds = { members: { some: { userId: actor.id, areas: { has: RUNS_EVENT } } } }
+  return mayRunEvent(actor, { areas: [RUNS_EVENT] }) ? holds : { id: "" }
+}
+
+/** Events that have papers to be kept for good: published sessions, and the published meetings of a body. */
+export const TO_BE_KEPT = {
+  OR: [{ kind: "event" }, { kind: "meeting", bodyId: { not: null } }],
+  versions: { some: { status: "PUBLISHED" } },
+  meetings: { some: { cancelledAt: null } },
+} satisfies Prisma.EventWhereInput
+
+/** Those of them that are over and have no archive, or only one made before their end. Callers check permissions. */
+export async function unarchivedEvents(today: string): Promise<{ id: string; title: string }[]> {
+  const events = await db().event.findMany({
+    where: { ...TO_BE_KEPT, endsOn: { lt: today } },
+    select: { id: true, title: true, endsOn: true, archive: { select: { madeAt: true } } },
+    orderBy: { endsOn: "asc" },
+  })
+  return events.filter(({ endsOn, archive }) => !archive?.madeAt || archive.madeAt.toISOString() < endsOn)
+}
+
+/** The events of one year that are archived or ought to be, latest first, and the years that have any. By default the latest year. */
+export async function archivesOfYear(actor: UserActor, today: string, asked?: number) {
+  const filed = { archive: { madeAt: { not: null } } }
+  const due = { endsOn: { lte: today }, OR: [{ kind: "event" }, TO_BE_KEPT] }
+  const events = await db().event.findMany({
+    where: { AND: [eventsRunBy(actor), { OR: [filed, due] }] },
+    select: { id: true, title: true, startsOn: true, archive: { select: { madeAt: true, missing: true } } },
+    orderBy: [{ startsOn: "desc" }, { id: "desc" }],
+  })
+  const years = [...new Set(events.map(({ startsOn }) => Number(startsOn.slice(0, 4))))]
+  const year = asked ?? years[0]
+  const shown = events.filter(({ startsOn }) => startsOn.startsWith(`${year}-`))
+  const counts = await db().archiveItem.groupBy({
+    by: ["eventId"],
+    where: { eventId: { in: shown.map(({ id }) => id) } },
+    _count: true,
+  })
+  const rows = shown.map(({ archive, ...event }) => ({
+    ...event,
+    isMade: Boolean(archive?.madeAt),
+    missing: archive?.missing.length ?? 0,
+    items: counts.find(({ eventId }) => eventId === event.id)?._count ?? 0,
+  }))
+  return { years, year, rows }
+}

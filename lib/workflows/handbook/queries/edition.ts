@@ -1,0 +1,67 @@
+import { planToPrint } from "@/lib/session/documents/queries/plan"
+import type { Paper } from "@/lib/session/documents/rules/paper"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import { mayEditArea, mayTakeFiles } from "@/lib/core/events/policy"
+import type { UserActor } from "@/lib/kernel/actor"
+import { HANDBOOK_PARTS } from "@/lib/workflows/nouns/answers/handbook"
+import type { HandbookPart } from "@/lib/core/contracts/handbook"
+import type { Category } from "@/lib/core/people/schema"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { FIRST_PAGE } from "../rules/booklet"
+import { correctionsSince } from "../rules/erratum"
+import { layOut } from "../rules/layout"
+import { planParts } from "../rules/parts"
+import { printedRows } from "../schema"
+
+const withRows = (parts: readonly HandbookPart[]): HandbookPart[] =>
+  parts
+    .map((part) => ({ ...part, tables: part.tables.filter(({ rows }) => rows.length > 0) }))
+    .filter(({ tables }) => tables.length > 0)
+    .sort((a, b) => a.order - b.order)
+
+/**
+ * The handbook for one category of readers: the newest published plan, or the draft before there is one, with buses, beds and
+ * meals as they are now. Null when the actor may take no files of the event.
+ */
+export async function editionFor(actor: UserActor, eventId: string, readers: Category, { now, locale }: PrintMoment) {
+  const latest = await planToPrint(actor, eventId, "latest")
+  const found = latest.ok ? latest : await planToPrint(actor, eventId, "draft")
+  if (!found.ok || !mayTakeFiles(actor)) return null
+  const { access, plan, version } = found.value
+  const { event } = access
+  const t = wordsFor(locale, "handbook")
+  const paper: Paper = { plan, version, now, locale, author: actor.name, t: wordsFor(locale, "documents") }
+  const [chosen, { snapshot }] = await Promise.all([
+    db().handbook.findUnique({ where: { eventId } }),
+    findingStream(event),
+  ])
+  const { notes, off } = chosen ?? { notes: t("usualNotes"), off: [] }
+  const ofNouns = await Promise.all(
+    Object.values(HANDBOOK_PARTS).map((partsOf) => partsOf({ event, locale, readers }, snapshot)),
+  )
+  const parts = withRows([...planParts(paper, t, readers, notes), ...ofNouns.flat()])
+  const isOn = ({ key }: HandbookPart): boolean => !off.some((other) => other === key)
+  return {
+    event,
+    paper,
+    notes,
+    parts: parts.map((part) => ({ key: part.key, title: part.title, on: isOn(part) })),
+    laidOut: layOut(parts.filter(isOn), FIRST_PAGE),
+    mayChoose: mayEditArea(actor, access.membership, "materials"),
+  }
+}
+export type Edition = NonNullable<Awaited<ReturnType<typeof editionFor>>>
+
+/** The prints of an edition in one language, newest first, each with what has changed since. Callers check permissions. */
+export async function printsOf({ event, paper, laidOut }: Edition, readers: Category) {
+  const prints = await db().handbookPrint.findMany({
+    where: { eventId: event.id, readers, locale: paper.locale },
+    orderBy: [{ createdAt: "desc" }, { id: "desc" }],
+  })
+  return prints.map(({ rows, ...print }) => ({
+    ...print,
+    corrections: correctionsSince(printedRows.parse(rows), laidOut.rows),
+  }))
+}

@@ -1,0 +1,170 @@
+import { POINTS_PER_MM } from "@/lib/session/documents/rules/fit"
+import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import type { HandbookPage, PrintedRow } from "../schema"
+import { wrapped } from "./wrap"
+
+/** The type area of an A5 page, in millimetres. Every line stands on a grid of `pitch`, which the template repeats. */
+export const AREA = { left: 14, top: 15, width: 120, pitch: 5.2, lines: 34 } as const
+const SIZE = 9.5
+const BETWEEN_BANDS = 5
+const BETWEEN_COLUMNS = 2
+/** A row of more lines than this goes on in another one, so that it can cross a page. */
+const TALLEST = 12
+
+/** How many ems of `size` points fit into so many millimetres. */
+export const emsIn = (width: number, size: number): number => (width * POINTS_PER_MM) / size
+const yOf = (line: number): number => AREA.top + line * AREA.pitch
+
+type Row = { readonly key: string; readonly height: number; readonly cells: readonly string[][] }
+type Column = { readonly header: string[]; readonly x: number; readonly width: number }
+
+function columnsOf({ columns, abreast = 1 }: HandbookTable): { band: number; columns: Column[] } {
+  const band = (AREA.width - BETWEEN_BANDS * (abreast - 1)) / abreast
+  const unit = (band - BETWEEN_COLUMNS * (columns.length - 1)) / columns.reduce((sum, [, width]) => sum + width, 0)
+  let x = 0
+  const placed = columns.map(([header, share]) => {
+    const width = share * unit
+    x += width + BETWEEN_COLUMNS
+    return { header: header === "" ? [] : wrapped(header, emsIn(width, SIZE)), x: x - width - BETWEEN_COLUMNS, width }
+  })
+  return { band, columns: placed }
+}
+
+const rowsOf = (table: HandbookTable, columns: readonly Column[]): Row[] =>
+  table.rows.flatMap(({ key, cells }) => {
+    const lines = columns.map(({ width }, at) => wrapped(cells[at] ?? "", emsIn(width, SIZE)))
+    const height = Math.max(...lines.map(({ length }) => length))
+    return Array.from({ length: Math.ceil(height / TALLEST) }, (_, part) => ({
+      key,
+      height: Math.min(TALLEST, height - part * TALLEST),
+      cells: lines.map((cell) => cell.slice(part * TALLEST, (part + 1) * TALLEST)),
+    }))
+  })
+
+/** Fills bands of `room` lines with the rows from `first` on. The last rows of a table are spread evenly over the bands. */
+function bandsOf(rows: readonly Row[], first: number, abreast: number, room: number): Row[][] {
+  const filled = (height: number): Row[][] => {
+    let next = first
+    return Array.from({ length: abreast }, () => {
+      const start = next
+      for (let used = 0; used + (rows[next]?.height ?? Number.POSITIVE_INFINITY) <= height; next++)
+        used += rows[next]?.height ?? 0
+      return rows.slice(start, next)
+    })
+  }
+  const holdsAll = (bands: Row[][]): boolean => bands.flat().length === rows.length - first
+  let height = room
+  while (height > 1 && holdsAll(filled(height - 1))) height--
+  return filled(height).filter(({ length }) => length > 0)
+}
+
+/** Pages that are filled from the top, line by line. */
+class Flow {
+  readonly pages: HandbookPage[] = []
+  readonly pageOfRow = new Map<string, number>()
+  private page: HandbookPage = { number: 0, runs: [], rules: [] }
+  private line = 0
+
+  constructor(private readonly firstNumber: number) {}
+
+  private turn(): void {
+    this.page = { number: this.firstNumber + this.pages.length, runs: [], rules: [] }
+    this.pages.push(this.page)
+    this.line = 0
+  }
+
+  /** Returns the number of the part's first page. */
+  part({ key, title, tables }: HandbookPart): number {
+    this.turn()
+    const { number, runs } = this.page
+    runs.push({ x: AREA.left, y: yOf(0), width: AREA.width, size: 16, lines: [title], look: "title" })
+    this.line = 2
+    for (const table of tables) this.table(key, table)
+    return number
+  }
+
+  private table(partKey: string, table: HandbookTable): void {
+    const { band, columns } = columnsOf(table)
+    const rows = rowsOf(table, columns)
+    const title = table.title === "" ? [] : wrapped(table.title, emsIn(AREA.width, 11)).slice(0, 4)
+    const header: Row = {
+      key: "",
+      height: Math.max(...columns.map((column) => column.header.length)),
+      cells: columns.map((column) => column.header),
+    }
+    for (let next = 0; next < rows.length; ) {
+      const above = title.length + header.height
+      if (this.line > 0 && this.line + above + Math.max(2, rows[next]?.height ?? 0) > AREA.lines) this.turn()
+      if (title.length > 0)
+        this.page.runs.push({
+          x: AREA.left,
+          y: yOf(this.line) - 0.8,
+          width: AREA.width,
+          size: 11,
+          lines: title,
+          look: "bold",
+        })
+      const top = this.line + title.length
+      const bands = bandsOf(
+        rows,
+        next,
+        table.abreast ?? 1,
+        Math.max(AREA.lines - top - header.height, rows[next]?.height ?? 0),
+      )
+      const ends = bands.map((own, at) => {
+        const x = AREA.left + at * (band + BETWEEN_BANDS)
+        const ruled = header.height > 0 ? band : 0
+        return this.rows(own, columns, x, this.rows([header], columns, x, top, ruled, "bold"), ruled)
+      })
+      for (const key of bands.flat().map((row) => `${partKey} ${row.key}`))
+        if (!this.pageOfRow.has(key)) this.pageOfRow.set(key, this.page.number)
+      next += bands.flat().length
+      this.line = next < rows.length ? AREA.lines : Math.max(...ends) + 1
+    }
+  }
+
+  /** Each column is one run, which is what keeps a handbook of thousands quick to set. Returns the line below the rows. */
+  private rows(
+    rows: readonly Row[],
+    columns: readonly Column[],
+    x: number,
+    top: number,
+    ruled: number,
+    look?: "bold",
+  ): number {
+    for (const [at, { x: left, width }] of columns.entries()) {
+      const lines = rows.flatMap(({ height, cells }) =>
+        Array.from({ length: height }, (_, line) => cells[at]?.[line] ?? ""),
+      )
+      if (lines.some(Boolean)) this.page.runs.push({ x: x + left, y: yOf(top), width, size: SIZE, lines, look })
+    }
+    let line = top
+    for (const { height } of rows) {
+      line += height
+      if (ruled > 0) this.page.rules.push([x, yOf(line), ruled])
+    }
+    return line
+  }
+}
+
+export type LaidOut = {
+  readonly pages: readonly HandbookPage[]
+  readonly contents: readonly { readonly title: string; readonly page: number }[]
+  readonly rows: PrintedRow[]
+}
+
+/** The parts on pages, each beginning on a new one. Pages are broken here, so that contents and erratum slips know their numbers. */
+export function layOut(parts: readonly HandbookPart[], firstNumber: number): LaidOut {
+  const flow = new Flow(firstNumber)
+  const contents = parts.map((part) => ({ title: part.title, page: flow.part(part) }))
+  const rows = parts.flatMap((part) =>
+    part.tables.flatMap((table) =>
+      table.rows.map(({ key, cells }) => ({
+        key: `${part.key} ${key}`,
+        page: flow.pageOfRow.get(`${part.key} ${key}`) ?? firstNumber,
+        text: [table.title || part.title, ...cells].filter(Boolean).join(" · ").replaceAll("\n", " "),
+      })),
+    ),
+  )
+  return { pages: flow.pages, contents, rows }
+}

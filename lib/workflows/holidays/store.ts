@@ -1,0 +1,83 @@
+import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import { storeDeadlines } from "@/lib/core/events/store/lead-times"
+import { recountItems } from "@/lib/follow-up/follow-up/store/recount"
+import type { Actor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { noticeOfYear } from "@/lib/core/office/rules/working-day"
+import type { Holiday, OfficeSettings } from "@/lib/core/office/schema"
+import { lockOfficeSettings, storeOfficeSettings } from "@/lib/core/office/store/settings"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { changesBy, changesFor } from "./queries"
+import { differingDays } from "./rules/differing-days"
+import { readHolidayNotice } from "./rules/notice"
+import type { CalendarChanges } from "./schema"
+
+type Entered = { readonly year: number; readonly changes: CalendarChanges }
+
+const instantText = (minutes: number | null): string | null =>
+  minutes === null ? null : fromMinutes(minutes).toISOString()
+
+/** Stores or removes the holidays of a year, and counts the deadlines in working days again. */
+async function changeYear(
+  tx: Tx,
+  actor: Actor,
+  settings: OfficeSettings,
+  { year, holidays }: { readonly year: number; readonly holidays: Holiday[] | null },
+  now: Date,
+): Promise<Outcome<Entered>> {
+  // Whoever plans a task holds its event, so no deadline is counted by the old calendar after this.
+  await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "archivedAt" IS NULL ORDER BY id FOR UPDATE`
+  const { [year]: _, ...others } = settings.ownDays
+  const ownDays = holidays ? { ...others, [year]: holidays } : others
+  const changes = await changesBy(year, ownDays, now, tx)
+  await storeOfficeSettings(tx, { ...settings, ownDays })
+  const records: AuditRecord[] = [
+    {
+      action: holidays ? "office.enter_holidays" : "office.remove_holidays",
+      subject: { kind: "office", id: "office", title: String(year) },
+      before: { ownDays: differingDays(year, settings.ownDays, ownDays) },
+      after: { ownDays: differingDays(year, ownDays, settings.ownDays) },
+    },
+  ]
+  for (const { head, deadlines } of changes) {
+    const moved = deadlines.filter(({ of, to }) => of === "task" && to !== null)
+    await storeDeadlines(
+      tx,
+      moved.flatMap(({ id, to }) => (to === null ? [] : [{ id, dueAt: fromMinutes(to) }])),
+    )
+    await raiseDraft(tx, head.id)
+    for (const { id, title, from, to } of moved)
+      records.push({
+        eventId: head.id,
+        action: "task.update",
+        subject: { kind: "task", id, title },
+        before: { dueAt: instantText(from) },
+        after: { dueAt: instantText(to) },
+      })
+  }
+  await recountItems(tx, actor, now)
+  await writeAudits(tx, actor, records)
+  return accept({ year, changes: await changesFor(actor, changes, tx) })
+}
+
+/** Enters the State Council's notice of a year, in place of an earlier one. Refusals: not_allowed, and those of `readHolidayNotice`. */
+export const enterHolidayNotice = (actor: Actor, { text }: { text: string }, now: Date) =>
+  inTransaction<Outcome<Entered>>(async (tx) => {
+    if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+    const settings = await lockOfficeSettings(tx)
+    const notice = readHolidayNotice(text, Number(dayOf(now, settings.zone).slice(0, 4)))
+    return notice.ok ? changeYear(tx, actor, settings, notice.value, now) : notice
+  })
+
+/** Takes the notice of a year out again. Refusals: not_allowed, no_such_holiday_notice. */
+export const removeHolidayNotice = (actor: Actor, { year }: { year: number }, now: Date) =>
+  inTransaction<Outcome<Entered>>(async (tx) => {
+    if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+    const settings = await lockOfficeSettings(tx)
+    if (noticeOfYear(year, settings.ownDays) === null) return refuse({ code: "no_such_holiday_notice" })
+    return changeYear(tx, actor, settings, { year, holidays: null }, now)
+  })

@@ -1,0 +1,39 @@
+import { currentEvents } from "@/lib/core/events/queries/current"
+import { isOfficer, type UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
+import type { WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { perRequest } from "@/lib/platform/per-request"
+import { waiting as erasure } from "@/lib/workflows/privacy/queries/waiting"
+
+/** `event`: the short title of its event, or "". */
+export type ListedItem = WaitingItem & { readonly event: string }
+
+const onePage = perRequest<{ items?: Promise<ListedItem[]> }>(() => ({}))
+
+/** 等我办理: all that waits for this user, the nearest deadline first. Cached for the request. */
+export function waitingFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE): Promise<ListedItem[]> {
+  const asked = onePage()
+  asked.items ??= load(actor, now, locale)
+  return asked.items
+}
+
+const deadlineOf = ({ due }: WaitingItem): number => due?.getTime() ?? Number.MAX_SAFE_INTEGER
+
+async function load(actor: UserActor, now: Date, locale: Locale): Promise<ListedItem[]> {
+  const [events, { zone }, user] = await Promise.all([
+    isOfficer(actor.role) ? [] : currentEvents(actor, now),
+    officeSettingsOf(),
+    db().user.findUnique({ where: { id: actor.id }, select: { personId: true } }),
+  ])
+  const personId = user?.personId ?? null
+  const ask: WaitingAsk = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
+  // Retention erases from all nouns, so it is not in their list.
+  const lists = await Promise.all([...Object.values(WAITING), erasure].map((waiting) => waiting(ask)))
+  return lists
+    .flat()
+    .map((item) => ({ ...item, event: (item.eventId && ask.events.get(item.eventId)?.shortTitle) || "" }))
+    .sort((a, b) => deadlineOf(a) - deadlineOf(b))
+}

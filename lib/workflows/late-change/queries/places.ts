@@ -1,0 +1,151 @@
+import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
+import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
+import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
+import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
+import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
+import { findingSentence } from "@/lib/schedule/conflicts/rules/words"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
+import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import type { Sentence } from "@/lib/kernel/sentence"
+import { instantOf } from "@/lib/kernel/zoned"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { AnswerLine, Named } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { runAside } from "@/lib/platform/aside"
+import type { Tx } from "@/lib/platform/db"
+import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { withFollowers } from "../rules/followers"
+import type { Before } from "../rules/suppose"
+import { touchedOf } from "../rules/touched"
+import type { ChangeAsk, WhatHappened } from "../schema"
+import type { MeetingTouched, PlaceLine, PlacesLines } from "../schema/lines"
+import { hallLines } from "./hall-lines"
+
+const search = runAside("lib/schedule/arrangement/queries/without-room", { rearrangedWithoutRoom })
+
+type Found = {
+  readonly lines: PlacesLines
+  readonly subject: Named
+  readonly meetings: readonly MeetingPlan[]
+  /** The meetings that are offered to move along. */
+  readonly offers: readonly AnswerLine[]
+}
+type Moved = {
+  readonly meetings: readonly MeetingPlan[]
+  readonly why: ReadonlyMap<string, readonly Sentence[]>
+  readonly nowhere: readonly MeetingTouched[]
+  readonly offers?: readonly AnswerLine[]
+}
+
+const say = wordsOf("lateChange")
+
+/** The desk's own part among the answers: the offer to move what follows a meeting. */
+export const FOLLOWERS = { noun: "late-change", title: () => say((t) => t("follow.title")) }
+
+/** Conflicts a page lists. */
+const LISTED = 5
+
+/**
+ * Where meetings go when one gets another time or a room is lost, with their seats, and conflicts
+ * that would be new. Null when there is no such meeting, room or day.
+ */
+export async function newPlaces(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Found | null> {
+  const { event, meetings: plans } = before
+  const plan = await conflictPlanOf(event, tx)
+  const subject = subjectOf(ask.happened, plan)
+  const moved = subject && (await movedBy(before, ask, now))
+  if (!subject || !moved) return null
+  const roomOf = new Map(plan.rooms.map((room) => [room.id, roomTitle(room)]))
+  const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
+  const places = moved.meetings.flatMap((meeting): PlaceLine[] => {
+    const old = plans.find(({ id }) => id === meeting.id)
+    if (!old) return []
+    const why = moved.why.get(meeting.id) ?? []
+    return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(old), is: placeOf(meeting), why }]
+  })
+  const prepared = prepare(planWith(plan, moved.meetings))
+  const known = new Set(findConflicts(plan).map(({ id }) => id))
+  const arising = findConflicts(prepared.plan, prepared).filter(({ id }) => !known.has(id))
+  return {
+    lines: {
+      places,
+      nowhere: moved.nowhere,
+      halls: await hallLines(before, moved.meetings, tx),
+      conflicts: arising.slice(0, LISTED).map((finding) => findingSentence(finding, prepared)),
+    },
+    offers: moved.offers ?? [],
+    subject,
+    meetings: moved.meetings,
+  }
+}
+
+function subjectOf(happened: WhatHappened, { meetings, rooms }: ConflictPlan): Found["subject"] | null {
+  if (happened.what === "time") {
+    const meeting = meetings.find(({ id }) => id === happened.meetingId)
+    return meeting ? { id: meeting.id, name: meeting.title } : null
+  }
+  const room = happened.what === "hall" ? rooms.find(({ id }) => id === happened.roomId) : undefined
+  return room ? { id: room.id, name: roomTitle(room) } : null
+}
+
+async function movedBy(before: Before, ask: ChangeAsk, now: Date): Promise<Moved | null> {
+  const { event, meetings: plans } = before
+  const { happened, places, prefer } = ask
+  if (happened.what === "time") {
+    const meeting = plans.find(({ id }) => id === happened.meetingId)
+    const start = instantOf(happened.day, happened.from, event.zone)
+    if (!meeting || !start || meeting.from === null || meeting.to === null) return null
+    const from = toMinutes(start)
+    const roomId = happened.roomId || meeting.roomId
+    const move = { meetingId: meeting.id, from, to: from + meeting.to - meeting.from, roomId, family: true }
+    const wanted = (id: string): boolean => ask.answers[`${FOLLOWERS.noun}:${id}`] !== ""
+    const { moved, offered } = withFollowers(before, move, wanted)
+    const offers = offered.map(({ id, title }) => ({
+      key: id,
+      ticked: wanted(id),
+      words: say((t) => t("follow.along", { title })),
+    }))
+    return { meetings: moved, why: new Map(), nowhere: [], offers }
+  }
+  if (happened.what !== "hall") return null
+  const lost = lostTime(before, happened, now)
+  if (!lost) return null
+  const shown = plans.flatMap((meeting) => {
+    const place = places[meeting.id]
+    return place ? { ...meeting, ...place } : []
+  })
+  if (shown.length > 0) return { meetings: shown, why: new Map(), nowhere: [] }
+  const found = await search(event, { roomId: happened.roomId, title: "", ...lost }, now, prefer)
+  if (!found.ok) {
+    const nowhere = plans.filter(({ id }) => found.meetingIds.includes(id)).map(touchedOf)
+    return { meetings: [], why: new Map(), nowhere }
+  }
+  return {
+    meetings: found.moves.flatMap(({ meetingId, to }) => {
+      const meeting = plans.find(({ id }) => id === meetingId)
+      return meeting ? { ...meeting, from: to.start, to: to.end, roomId: to.roomId } : []
+    }),
+    why: new Map(found.moves.map(({ meetingId, why }) => [meetingId, why])),
+    nowhere: [],
+  }
+}
+
+/** When a room is lost: a part of the event from now on, or the time of one meeting. Null for a day that does not exist. */
+export function lostTime(
+  { event, meetings: plans }: Before,
+  { scope: part }: Extract<WhatHappened, { what: "hall" }>,
+  now: Date,
+): Interval | null {
+  const scope = scopeOfPart(part, event)
+  if (!scope) return null
+  if (scope.meetingId !== null) {
+    const meeting = plans.find(({ id }) => id === scope.meetingId)
+    return meeting && meeting.from !== null && meeting.to !== null ? { from: meeting.from, to: meeting.to } : null
+  }
+  const first = instantOf(event.startsOn, "00:00", event.zone)
+  const last = instantOf(event.endsOn, "24:00", event.zone)
+  const from = scope.from ?? first
+  const to = scope.to ?? last
+  return from && to && to > now ? { from: toMinutes(from > now ? from : now), to: toMinutes(to) } : null
+}

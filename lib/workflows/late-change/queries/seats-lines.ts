@@ -1,0 +1,113 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Tx } from "@/lib/platform/db"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import { changeInput } from "@/lib/seating/queries/change"
+import { situationsIn } from "@/lib/seating/queries/situation"
+import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
+import { proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/propose"
+import { outOf } from "@/lib/seating/rules/change/sort-out"
+import { sharedChange } from "@/lib/seating/rules/shared-hall"
+import type { SeatingSituation } from "@/lib/seating/rules/situation"
+import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
+import { cardLines, nameIn, rowStrip } from "../rules/seat-lines"
+import { touchedOf } from "../rules/touched"
+import type { ChangeAsk } from "../schema"
+import type { SeatsLine } from "../schema/lines"
+
+/** The meetings concerned, with people and presence as they would be. */
+type Ground = {
+  readonly meetings: readonly MeetingPlan[]
+  readonly participants: readonly Participant[]
+  readonly presence: Presence
+}
+type Seats = ChangeAsk["seats"]
+
+/** How the seats of each meeting change. `chosen`: the solution by meeting id; `compared`: where all are worked out. */
+export async function seatsLines(
+  event: EventHead,
+  { meetings, participants, presence }: Ground,
+  change: SeatChange,
+  { chosen: wanted, compared }: { chosen: Seats; compared: string | null },
+  tx: Tx,
+): Promise<{ seats: SeatsLine[]; solved: Map<string, SolvedPlan> }> {
+  const situations = await situationsIn({ eventId: event.id, meetings, participants, presence }, null, tx)
+  const nameOf = nameIn(participants)
+  const changed = new Set(
+    situations.flatMap(({ meeting, plan }) => (plan && wanted[meeting.id] !== "none" ? plan.id : [])),
+  )
+  const concerned = outOf(change)
+  const broken = new Set(change.broken)
+  const solved = new Map<string, SolvedPlan>()
+  const seats = situations.flatMap((situation): SeatsLine | [] => {
+    const { meeting, hall, plan } = situation
+    if (!hall || !plan) return []
+    const { hallFrom } = plan
+    const theirs = hallFrom?.seats.some((seat) => concerned.has(seat.participationId) || broken.has(seat.seatId))
+    if (hallFrom && changed.has(hallFrom.planId) && theirs) {
+      const follows = hallFrom.title
+      return { ...touchedOf(meeting), planId: plan.id, follows, method: "none" as const, ...NO_CARDS }
+    }
+    const known = { ...situation, hall, plan }
+    const method = wanted[meeting.id] ?? "recommended"
+    const [chosen] = method === "none" ? [] : solutions(event, known, change, [method])
+    if (chosen) solved.set(plan.id, { revision: plan.revision, proposal: chosen })
+    const cards = chosen?.cards ?? []
+    // A seat that nobody has is still closed.
+    if (cards.length === 0 && method !== "none" && broken.size === 0) return []
+    const drawn = { seats: plan.seats, geometry: hall.geometry }
+    const others = meeting.id === compared ? solutions(event, known, change, CHANGE_METHODS) : []
+    return {
+      ...touchedOf(meeting),
+      planId: plan.id,
+      follows: null,
+      method,
+      cards: cardLines(cards, drawn, nameOf),
+      strip: rowStrip(cards, drawn, nameOf),
+      findings: chosen ? chosen.errors + chosen.warnings : 0,
+      others: others.map((proposal) => ({ method: proposal.method, cards: proposal.cards.length })),
+    }
+  })
+  return { seats, solved }
+}
+
+const NO_CARDS = { cards: [], strip: null, findings: 0, others: [] }
+
+type Seated = SeatingSituation & {
+  hall: NonNullable<SeatingSituation["hall"]>
+  plan: NonNullable<SeatingSituation["plan"]>
+}
+
+/**
+ * The ways to change one plan. Where its hall follows another plan, only those that this one may make itself; the rest
+ * follows from the other.
+ */
+function solutions(
+  event: EventHead,
+  situation: Seated,
+  change: SeatChange,
+  methods: readonly ChangeMethod[],
+): WorkedProposal[] {
+  const { plan, hall } = situation
+  const { proposals } = proposeChange(changeInput(situation, event.settings), change, methods)
+  return proposals.filter((proposal) => sharedChange(plan, hall.geometry, proposal.cards, outOf(change)) === null)
+}
+
+/** The cards of somebody who keeps their seats but is called otherwise. */
+export async function reprintLines(
+  event: EventHead,
+  ground: Ground,
+  participationId: string,
+  tx: Tx,
+): Promise<SeatsLine[]> {
+  const nameOf = nameIn(ground.participants)
+  const situations = await situationsIn({ eventId: event.id, ...ground }, null, tx)
+  return situations.flatMap(({ meeting, hall, plan }) => {
+    const seat = plan?.seats.find((candidate) => candidate.participationId === participationId)
+    if (!hall || !plan || !seat) return []
+    const card = { participationId, from: seat.seatId, to: seat.seatId }
+    const cards = cardLines([card], { seats: plan.seats, geometry: hall.geometry }, nameOf)
+    return { ...touchedOf(meeting), planId: plan.id, follows: null, method: "print", ...NO_CARDS, cards }
+  })
+}

@@ -1,0 +1,89 @@
+import { authorsOf, mayCheckVersion } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { withheldReasons } from "@/lib/core/presence/policy"
+import { toldByLateChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { peopleNamed, touchedBy } from "../rules/record"
+import { several } from "../rules/several"
+import type { Several } from "../schema/lines"
+import { type ChangeRecord, recordFormat } from "../schema/record"
+
+export type ToCheck = {
+  event: EventHead
+  versionId: string
+  /** The number it gets when it is published. */
+  number: number
+  /** Oldest first. `undone`: it was published, and this version takes it back. */
+  changes: { id: string; record: ChangeRecord; byName: string; at: Date; undone: boolean }[]
+  /** How many people are told. */
+  told: number
+  /** Those of them whom these changes do not explain: other edits of the same seats or lists go out with them. */
+  besides: Several
+  /** Why it was published already, to be checked afterwards; null while it waits. */
+  ahead: string | null
+}
+
+/**
+ * The urgent changes that wait to be checked in an event, before or after they are published. Null when there are none, or
+ * when the actor may not check them: nobody checks their own.
+ */
+export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCheck | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return null
+  const versions = await db().planVersion.findMany({
+    where: { eventId, urgent: true, OR: [{ status: "PROPOSED" }, { status: "PUBLISHED", checkedAt: null }] },
+    select: {
+      ...PLAN_KEY,
+      authorId: true,
+      coAuthorIds: true,
+      lateChangeIds: true,
+      number: true,
+      note: true,
+      proposedAt: true,
+    },
+    orderBy: { proposedAt: "desc" },
+  })
+  const version = versions.find((row) => mayCheckVersion(actor, access.membership, authorsOf(row)))
+  if (!version) return null
+  const rows = await db().lateChange.findMany({
+    where: { id: { in: version.lateChangeIds } },
+    omit: { before: true },
+    orderBy: [{ at: "asc" }, { id: "asc" }],
+  })
+  const changes = rows.map(({ id, record, at, byName, undoneAt, undoneByName }) => ({
+    id,
+    record: { ...recordFormat.open(record), ...withheldReasons(actor, access.membership) },
+    ...(undoneAt && undoneAt <= version.proposedAt
+      ? { undone: true, at: undoneAt, byName: undoneByName ?? "" }
+      : { undone: false, at, byName }),
+  }))
+  const number = version.number ?? ((await latestPublished(db(), eventId))?.number ?? 0) + 1
+  const plan = await storedPlan(db(), version)
+  const differences = diffSnapshots((await publishedPlan(db(), eventId, number - 1)) ?? plan, plan)
+  const records = changes.map(({ record }) => record)
+  const remarks = await toldByLateChanges(db(), version.lateChangeIds)
+  const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
+  const { movedIds } = touchedBy(records)
+  const besides = plan.people.filter(
+    ({ id }) =>
+      !named.has(id) &&
+      differences.get(id)?.some((change) => !("meetingId" in change && movedIds.has(change.meetingId))),
+  )
+  const ahead = version.number === null ? null : version.note
+  return {
+    event: access.event,
+    versionId: version.id,
+    number,
+    changes,
+    told: await (ahead === null
+      ? db().participation.count({ where: { id: { in: [...differences.keys(), ...remarks.keys()] } } })
+      : db().noticeRecipient.count({ where: { notice: { versionId: version.id } } })),
+    besides: several(besides),
+    ahead,
+  }
+}

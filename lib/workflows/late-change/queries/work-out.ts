@@ -1,0 +1,193 @@
+import { createHash } from "node:crypto"
+import type { EventHead } from "@/lib/core/events/schema"
+import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
+import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import type { Change, EventState, Named } from "@/lib/core/contracts/change"
+import { db, type Tx } from "@/lib/platform/db"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
+import type { SeatChange } from "@/lib/seating/schema/change"
+import { type Before, NEWCOMER, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
+import { absenceOf, cardsToMove, meetingsOf, newChairs, stillToCome, touchedOf, withMeetings } from "../rules/touched"
+import type { ChangeAsk, WhatHappened } from "../schema"
+import type { AnswerPart, ChangeLines, PlacesLines } from "../schema/lines"
+import { askNouns, type GivenAnswer } from "./answers"
+import { brokenSeat } from "./broken-seat"
+import { FOLLOWERS, lostTime, newPlaces } from "./places"
+import { reprintLines, seatsLines } from "./seats-lines"
+
+export type WorkedOut = {
+  readonly lines: ChangeLines
+  /** Whom or what it is about; `group` tells people of one name apart. */
+  readonly subject: Named & { readonly group: string }
+  /** Identifies all lines; the same plan and the same ask give the same. */
+  readonly shown: string
+  /** The change as the seating plans see it; a newcomer is NEWCOMER. */
+  readonly change: SeatChange
+  /** How the seats change, by the id of the plan. */
+  readonly solved?: ReadonlyMap<string, SolvedPlan>
+  /** The answers of the nouns, in the order in which they are applied. */
+  readonly beforeSeats: readonly GivenAnswer[]
+  readonly afterSeats: readonly GivenAnswer[]
+  readonly recastIds: string[]
+  readonly read: KnownPlan
+  readonly before: EventState
+  readonly after: EventState
+}
+
+/** What has happened, before any noun has answered. `seats` null: no card is moved within a plan. */
+type Happening = Pick<Change, "meetings"> &
+  Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom">> & {
+    readonly subject: WorkedOut["subject"]
+    readonly seats: SeatChange | null
+    readonly places?: PlacesLines
+    readonly offers?: AnswerPart
+  }
+
+/** The people and meetings of an event as they are stored. `known`: the plan, if it has been read already. */
+export async function stateOf(
+  event: EventHead,
+  tx: Tx,
+  known?: KnownPlan,
+): Promise<{ read: KnownPlan; state: EventState }> {
+  const read = known ?? (await readPlan(event, tx))
+  const { participants } = await read.roster()
+  return { read, state: { participants, meetings: read.meetings, presence: await presenceOf(event.id, tx) } }
+}
+
+/**
+ * What a change touches, worked out as if it had happened: first who chairs and speaks, then the seats, then all that the other
+ * nouns answer. Writes nothing. Null when there is no such person, seat, meeting, room or day. `compared`: the meeting for which
+ * all solutions are compared. `known`: the plan, if it has been read already. Callers check permissions.
+ */
+export async function workOut(
+  event: EventHead,
+  ask: ChangeAsk,
+  now: Date,
+  compared: string | null = null,
+  tx: Tx = db(),
+  known?: KnownPlan,
+): Promise<WorkedOut | null> {
+  const { read, state: before } = await stateOf(event, tx, known)
+  const found = await happeningOf({ ...before, event }, ask, now, tx)
+  if (!found) return null
+  const { seats: seatChange, places, offers, ...happening } = found
+  const { what } = ask.happened
+  const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
+  const asked = { what, event, now, before, ...usual, ...happening }
+  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: ask.answers }, tx)
+  const recast = beforeSeats.flatMap((answer) => answer.recast ?? [])
+  const after = { ...asked.after, meetings: withMeetings(asked.after.meetings, recast) }
+  const touched = new Set([...found.meetings, ...recast].map(({ id }) => id))
+  const ground = { ...after, meetings: after.meetings.filter(({ id }) => touched.has(id)) }
+  const change = { ...(seatChange ?? NO_SEATS), chairs: newChairs(recast, before) }
+  const { seats, solved } = seatChange
+    ? await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
+    : { seats: what === "details" ? await reprintLines(event, ground, found.subject.id, tx) : [], solved: undefined }
+  const seated = { ...asked, after, meetings: ground.meetings, cards: cardsToMove(seats) }
+  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: ask.answers }, tx)
+  const lines: ChangeLines = {
+    ...(places ?? { places: [], halls: [], conflicts: [], nowhere: [] }),
+    meetings: ground.meetings.map(touchedOf),
+    seats,
+    answers: [...(offers ? [offers] : []), ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
+      by,
+      title,
+      lines,
+    })),
+  }
+  const recastIds = recast.map(({ id }) => id)
+  return {
+    lines,
+    subject: found.subject,
+    shown: digest(lines),
+    change,
+    solved,
+    beforeSeats,
+    afterSeats,
+    recastIds,
+    read,
+    before,
+    after,
+  }
+}
+
+function happeningOf(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Happening | null> | Happening | null {
+  const { happened } = ask
+  if (happened.what === "time" || happened.what === "hall") return ofPlaces(before, ask, now, tx)
+  return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now)
+}
+
+function ofPerson(before: Before, happened: ToPerson, now: Date): Happening | null {
+  const supposed = suppose(happened, before, now)
+  if (!supposed) return null
+  const { subject, seats, participants, presence } = supposed
+  const { id, name } = subject
+  const after = { participants, presence, meetings: before.meetings }
+  const scope = "scope" in happened ? scopeOfPart(happened.scope, before.event) : null
+  const oldName = before.participants.find((person) => person.id === id)?.name ?? name
+  return {
+    subject: { id, name, group: subject.groupName },
+    after,
+    meetings: meetingsOf(id, before.meetings, indexRoster(participants), scope, now),
+    absence: scope && absenceOf(subject, scope, happened.what === "substitute" ? NEWCOMER : null, after),
+    renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
+    seats: happened.what === "details" ? null : seats,
+  }
+}
+
+async function ofSeat(
+  before: Before,
+  happened: Extract<WhatHappened, { what: "seat" }>,
+  now: Date,
+  tx: Tx,
+): Promise<Happening | null> {
+  const seat = await brokenSeat(before.event, happened, tx)
+  if (!seat) return null
+  return {
+    subject: { id: seat.id, name: seat.name, group: "" },
+    meetings: before.meetings.filter((meeting) => seat.meetingIds.has(meeting.id) && stillToCome(meeting, now)),
+    seats: { ...NO_SEATS, broken: [seat.id] },
+  }
+}
+
+async function ofPlaces(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Happening | null> {
+  const found = await newPlaces(before, ask, now, tx)
+  if (!found) return null
+  const { subject, meetings, lines, offers } = found
+  const slot = ask.happened.what === "hall" ? lostTime(before, ask.happened, now) : null
+  return {
+    subject: { ...subject, group: "" },
+    after: { ...before, meetings: withMeetings(before.meetings, meetings) },
+    meetings,
+    moved: meetings,
+    lostRoom: slot && { roomId: subject.id, slot },
+    seats: null,
+    places: lines,
+    offers: { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title(), lines: offers },
+  }
+}
+
+/** Leaves out all words: names and reasons are typed after the change has been worked out. */
+function digest({ seats, answers, meetings, places }: ChangeLines): string {
+  const cards = seats.map(({ meetingId, method, cards }) => [
+    meetingId,
+    method,
+    cards.map(({ participationId, from, to }) => [participationId, from?.seatId, to?.seatId]),
+  ])
+  const choices = answers.flatMap(({ by, lines }) =>
+    lines
+      .filter(({ choice, ticked }) => choice || ticked !== undefined)
+      .map(({ key, choice, ticked }) => [by, key, choice?.value, ticked]),
+  )
+  const moves = places.map(({ meetingId, revision, is: { from, to, roomId } }) => [
+    meetingId,
+    revision,
+    from,
+    to,
+    roomId,
+  ])
+  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves]
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex")
+}

@@ -1,0 +1,95 @@
+import type { Named } from "@/lib/core/contracts/change"
+import type { Touched } from "@/lib/workflows/publishing/rules/limited"
+import type { SeatChange } from "@/lib/seating/schema/change"
+import type { WhatHappened } from "../schema"
+import { isOfPlace } from "../schema"
+import type { ChangeLines } from "../schema/lines"
+import type { ChangeRecord } from "../schema/record"
+import { NEWCOMER } from "./suppose"
+
+type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "planMarks" | "answers" | "told"> & {
+  newcomerId: string | null
+}
+
+/** What is kept of a change: enough to read it later, and to take it back. */
+export function recordOf(
+  happened: WhatHappened,
+  {
+    lines,
+    subject,
+    change,
+    recastIds,
+  }: { lines: ChangeLines; subject: Named; change: SeatChange; recastIds: string[] },
+  { newcomerId, ...written }: Written,
+): ChangeRecord {
+  const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)
+  const away = "reason" in happened ? happened : null
+  return {
+    ...written,
+    format: 3,
+    recastIds,
+    undo: null,
+    what: happened.what,
+    subject: { id: own(subject.id), name: subject.name },
+    reason: away?.reason ?? "",
+    approvedBy: away?.approvedBy ?? "",
+    newcomer: newcomerId !== null && "name" in happened ? { id: newcomerId, name: happened.name } : null,
+    meetings: [...lines.meetings],
+    seats: lines.seats.flatMap(({ meetingId, title, startsAt, planId, strip, cards }) =>
+      cards.length === 0
+        ? []
+        : {
+            meetingId,
+            title,
+            startsAt,
+            planId,
+            strip,
+            cards: cards.map((card) => ({ ...card, participationId: own(card.participationId) })),
+          },
+    ),
+    // A meeting that has moved once has the next revision.
+    places: lines.places.map(({ why: _, ...line }) => ({ ...line, revision: line.revision + 1 })),
+    halls: [...lines.halls],
+    closed: lines.seats.flatMap(({ planId, method }) =>
+      method === "none" ? [] : change.broken.map((seatId) => ({ planId, seatId })),
+    ),
+  }
+}
+
+/** What has to be published for these changes. */
+export function touchedBy(records: readonly ChangeRecord[]): Touched {
+  const meetingsIn = (area: "meetings" | "places"): Set<string> =>
+    new Set(records.flatMap((record) => record[area].map(({ meetingId }) => meetingId)))
+  return {
+    meetingIds: meetingsIn("meetings"),
+    movedIds: meetingsIn("places"),
+    recastIds: new Set(records.flatMap(({ recastIds }) => recastIds)),
+    personIds: new Set(records.flatMap(subjectsOf)),
+  }
+}
+
+const subjectsOf = ({ what, subject, newcomer }: ChangeRecord): string[] => [
+  ...(isOfPlace(what) ? [] : [subject.id]),
+  ...(newcomer ? [newcomer.id] : []),
+]
+
+/** Participation ids of those the change is about, and of those whose cards are touched. */
+export const peopleNamed = (record: ChangeRecord): string[] => [
+  ...new Set([
+    ...subjectsOf(record),
+    ...record.seats.flatMap(({ cards }) => cards.map((card) => card.participationId)),
+  ]),
+]
+
+/** A change as its undo goes: meetings and cards from where they are to where they were, and the answers to the undo. */
+export const wayBack = (record: ChangeRecord): ChangeRecord => ({
+  ...record,
+  ...(record.undo ?? { answers: [], told: [] }),
+  halls: [],
+  places: record.places.map(({ was, is, ...line }) => ({ ...line, was: is, is: was })),
+  seats: record.seats.map(({ strip, cards, ...line }) => ({
+    ...line,
+    strip: strip && { ...strip, before: strip.after, after: strip.before },
+    cards: cards.map(({ from, to, ...card }) => ({ ...card, from: to, to: from })),
+  })),
+})

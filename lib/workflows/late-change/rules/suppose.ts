@@ -1,0 +1,117 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import type { EventState } from "@/lib/core/contracts/change"
+import type { Participant } from "@/lib/core/people/schema"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
+import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { changedRanks } from "@/lib/seating/rules/change/ranks"
+import type { SeatChange } from "@/lib/seating/schema/change"
+import { isOfPlace, type WhatHappened } from "../schema"
+
+/** The id of somebody who is put on the list with the change. */
+export const NEWCOMER = "newcomer"
+
+/** What happens to a person, and not to a room, a seat or a meeting. */
+export type ToPerson = Exclude<WhatHappened, { what: "seat" | "time" | "hall" }>
+
+export const isToPerson = (happened: WhatHappened): happened is ToPerson => !isOfPlace(happened.what)
+
+/** An event as it is before the change. */
+export type Before = EventState & { readonly event: EventHead }
+
+type Supposed = {
+  readonly participants: readonly Participant[]
+  readonly presence: Presence
+  /** The change as a seating plan sees it. */
+  readonly seats: SeatChange
+  /** Whom it is about; the newcomer for somebody new. */
+  readonly subject: Participant
+}
+
+export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
+
+/**
+ * People and presence as they would be after the change. Null when the person or the day does not exist.
+ */
+export function suppose(happened: ToPerson, before: Before, now: Date): Supposed | null {
+  const { participants, presence } = before
+  if (happened.what === "joins") {
+    const { name, post, category, groupId, rank } = happened
+    const fellow = participants.find((participant) => participant.groupId === groupId)
+    const subject = newcomer(NEWCOMER, { name, post, category }, groupId === "" ? undefined : fellow)
+    const people = withPerson(participants, subject)
+    const ranks = rank === null ? [] : [{ participationId: NEWCOMER, rank }]
+    // The ranks are stored before the newcomer is seated, so the seats are worked out on them too.
+    const ranked = changedRanks(people, ranks)
+    return {
+      participants: people.map((person) => ({ ...person, rank: ranked.get(person.id) ?? person.rank })),
+      presence,
+      seats: { ...NO_SEATS, added: [NEWCOMER] },
+      subject,
+    }
+  }
+  const subject = participants.find((participant) => participant.id === happened.who)
+  if (!subject) return null
+  if (happened.what === "rank") {
+    const seats = { ...NO_SEATS, ranks: [{ participationId: subject.id, rank: happened.rank }] }
+    return { participants, presence, seats, subject }
+  }
+  if (happened.what === "details") {
+    const { name, post } = happened
+    const renamed = { ...subject, name: name || subject.name, post: post || subject.post }
+    const people = participants.map((participant) => (participant.id === renamed.id ? renamed : participant))
+    return { participants: people, presence, seats: NO_SEATS, subject: renamed }
+  }
+  const scope = scopeOfPart(happened.scope, before.event)
+  if (!scope) return null
+  const receipt: Said = {
+    participationId: subject.id,
+    scope,
+    answer: happened.what === "leave" ? "LEAVE" : "SUBSTITUTE",
+    decision: "APPROVED",
+    saidAt: now,
+    reason: happened.reason,
+    substituteName: "",
+    substitutePost: "",
+    substituteId: happened.what === "leave" ? null : NEWCOMER,
+  }
+  const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), receipt])
+  if (happened.what === "leave")
+    return { participants, presence: after, seats: { ...NO_SEATS, absent: [subject.id] }, subject }
+  const { name, post } = happened
+  const standIn = {
+    ...newcomer(NEWCOMER, { name, post, category: subject.category }, subject),
+    standsForId: subject.id,
+  }
+  const substitutes = [{ out: subject.id, in: NEWCOMER, takes: "seat" as const }]
+  return {
+    participants: withPerson(participants, standIn),
+    presence: after,
+    seats: { ...NO_SEATS, substitutes },
+    subject,
+  }
+}
+
+/** Nobody twice: the newcomer may be on the list by now. */
+const withPerson = (participants: readonly Participant[], person: Participant): Participant[] => [
+  ...participants.filter(({ id }) => id !== person.id),
+  person,
+]
+
+function newcomer(
+  id: string,
+  own: Pick<Participant, "name" | "post" | "category">,
+  fellow: Participant | undefined,
+): Participant {
+  const { phone: _p, email: _e, diet: _d, remark: _r, ...blank } = BLANK_PERSON
+  return {
+    ...blank,
+    ...own,
+    id,
+    personId: id,
+    groupId: fellow?.groupId ?? null,
+    groupName: fellow?.groupName ?? "",
+    groupShortName: fellow?.groupShortName ?? "",
+    groupPosition: fellow?.groupPosition ?? 0,
+  }
+}

@@ -1,0 +1,89 @@
+import { z } from "zod"
+import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
+import { CATEGORIES } from "@/lib/core/people/schema"
+import { leavePart } from "@/lib/core/presence/schema"
+import { CHANGE_METHODS } from "@/lib/seating/schema/change"
+
+/** UTC minutes since the epoch. */
+const minute = z.number().int().min(0).max(100_000_000)
+const line = (limit: number) => z.string().trim().max(limit).default("")
+
+const rank = z.coerce.number().int().min(1).max(9999)
+const contact = { phone: line(40), email: line(200).pipe(z.union([z.literal(""), z.email()])) }
+
+/** Who does not come, from what, and who approved it (a leader, who need not have an account). */
+const absence = { who: idInput, scope: leavePart, reason: line(500), approvedBy: line(50) }
+
+/** What can happen, in the order of the page. */
+export const WHATS = ["leave", "substitute", "joins", "details", "rank", "seat", "time", "hall"] as const
+
+/** 临时变动: one thing that happened, as the office tells it. */
+const whatHappened = z.discriminatedUnion("what", [
+  z.object({ what: z.literal("leave"), ...absence }),
+  z.object({
+    what: z.literal("substitute"),
+    ...absence,
+    name: z.string().trim().min(1).max(50),
+    post: z.string().trim().min(1).max(100),
+    ...contact,
+  }),
+  /** Somebody who is not on the list yet. */
+  z.object({
+    what: z.literal("joins"),
+    name: z.string().trim().min(1).max(50),
+    category: z.enum(CATEGORIES),
+    groupId: z.string().max(64).default(""),
+    post: line(100),
+    ...contact,
+    /** Their place in the order of the rostrum; null for somebody who sits in the hall. */
+    rank: z.preprocess((given) => (given === "" ? null : given), rank.nullable()).default(null),
+  }),
+  /** A new place in the order of the rostrum. */
+  z.object({ what: z.literal("rank"), who: idInput, rank }),
+  /** Another name or post; "" = as it is. */
+  z.object({ what: z.literal("details"), who: idInput, name: line(50), post: line(100) }),
+  /** A seat that cannot be used, as people call it: "7排5座". */
+  z.object({ what: z.literal("seat"), hallId: idInput, seat: z.string().trim().min(1).max(60) }),
+  /** A meeting at another time, with all meetings below it. `roomId` "" = the same room. */
+  z.object({
+    what: z.literal("time"),
+    meetingId: idInput,
+    day: calendarDay,
+    from: clockTime,
+    roomId: z.string().max(64).default(""),
+  }),
+  /** A room that cannot be used for a part of the event. */
+  z.object({ what: z.literal("hall"), roomId: idInput, scope: leavePart }),
+])
+export type WhatHappened = z.output<typeof whatHappened>
+
+type OfPlace = Extract<WhatHappened["what"], "seat" | "time" | "hall">
+/** It is about a seat, a meeting or a room, and not about a person. */
+export const isOfPlace = (what: WhatHappened["what"]): what is OfPlace =>
+  what === "seat" || what === "time" || what === "hall"
+
+/** What is done at each meeting, by its id. A meeting that is missing gets the recommended solution. */
+const choices = {
+  /** "none": the seats stay as they are. */
+  seats: z.record(idInput, z.enum([...CHANGE_METHODS, "none"])).default({}),
+  /** What was chosen in the lines of the answers, by "<noun>:<key of the line>". A line that is missing stays as proposed. */
+  answers: z.record(z.string().max(300), z.string().max(64)).default({}),
+  /** A lost room: whether its meetings rather keep a room, at another time, or the time, in another room. */
+  prefer: z.enum(["room", "time"]).default("time"),
+  /** Where meetings go, as shown. Empty: to be worked out. */
+  places: z.record(idInput, z.object({ from: minute, to: minute, roomId: idInput.nullable() })).default({}),
+}
+export const changeAsk = z.object({ eventId: idInput, happened: whatHappened, ...choices })
+export type ChangeAsk = z.output<typeof changeAsk>
+
+/** `shown`: identifies what the user saw. If it would be something else by now, nothing is done. */
+export const confirmChangeAsk = changeAsk.extend({
+  shown: z.string().max(64),
+  publish: z.boolean().default(true),
+  /** Why it has to be published before somebody else has checked it; "" = it waits. */
+  ahead: line(500),
+})
+export type ConfirmChange = z.output<typeof confirmChangeAsk>
+export const undoChangeAsk = z.object({ eventId: idInput, changeId: idInput })
+/** `wrong` "": everything is correct. */
+export const checkAfterAsk = z.object({ versionId: idInput, wrong: line(500) })

@@ -1,0 +1,181 @@
+import { z } from "zod"
+import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
+import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+
+const person = z.object({ id: z.string(), name: z.string() })
+const meeting = { meetingId: z.string(), title: z.string(), startsAt: z.string().nullable() }
+/** A rostrum row before and after, from the left of the hall. */
+const strip = z.object({
+  labels: z.array(z.string()).readonly(),
+  before: z.array(person.nullable()).readonly(),
+  after: z.array(person.nullable()).readonly(),
+})
+/** Null: no seat. */
+const seat = frozenSeatV1.nullable()
+
+const recordV1 = z.object({
+  what: z.enum(["leave", "substitute", "joins", "rank"]),
+  subject: person,
+  reason: z.string(),
+  approvedBy: z.string(),
+  /** The substitute or newcomer who was put on the list. */
+  newcomer: person.nullable(),
+  /** The answer that says the person is away. */
+  presenceId: z.string().nullable(),
+  meetings: z.array(z.object(meeting)),
+  seats: z.array(
+    z.object({
+      ...meeting,
+      planId: z.string(),
+      strip: strip.nullable(),
+      cards: z.array(z.object({ participationId: z.string(), name: z.string(), from: seat, to: seat })),
+    }),
+  ),
+  instead: z.array(z.object({ ...meeting, role: z.enum(["CHAIR", "SPEAK"]), chosen: person })),
+  /** Chairs and speakers that were still to be named. */
+  open: z.array(z.object({ ...meeting, role: z.enum(["CHAIR", "SPEAK"]) })),
+  tasks: z.array(z.object({ id: z.string(), title: z.string(), owner: z.string() })),
+  /** Ranks before the change. */
+  ranks: z.array(z.object({ participationId: z.string(), rank: z.number().nullable() })),
+  quorum: z.array(z.object({ ...meeting, before: z.number(), after: z.number(), needed: z.number() })),
+})
+
+const place = z.object({
+  from: z.number().nullable(),
+  to: z.number().nullable(),
+  roomId: z.string().nullable(),
+  room: z.string(),
+})
+
+const recordV2 = recordV1.extend({
+  format: z.literal(2),
+  what: z.enum(["leave", "substitute", "joins", "rank", "details", "seat", "time", "hall"]),
+  /** Where meetings were and are; `revision`: after the change. */
+  places: z.array(z.object({ ...meeting, revision: z.number(), was: place, is: place })),
+  halls: z.array(
+    z.object({
+      ...meeting,
+      planId: z.string(),
+      hall: z.string(),
+      anew: z.boolean(),
+      seated: z.number(),
+      unseated: z.number(),
+    }),
+  ),
+  /** Seats closed in the plans of these meetings. */
+  closed: z.array(z.object({ planId: z.string(), seatId: z.string() })),
+  /** The hold that keeps others out of a lost room. */
+  closureId: z.string().nullable(),
+  /** Name and post before they changed. */
+  details: z.object({ name: z.string(), post: z.string() }).nullable(),
+})
+
+const worded = z.record(z.string(), z.string())
+/** What the nouns answered, and what each person is told. `by`: "<noun>.<responder>". `kept` is the responder's own. */
+const answered = z.object({
+  answers: z.array(
+    z.object({
+      by: z.string(),
+      title: worded,
+      lines: z.array(z.object({ key: z.string(), words: worded, tone: z.enum(["warning", "open"]).optional() })),
+      kept: z.json(),
+    }),
+  ),
+  told: z.array(z.object({ id: z.string(), words: worded, about: z.string().optional() })),
+})
+export type Answered = z.output<typeof answered>
+
+const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum: true, closureId: true }).extend({
+  format: z.literal(3),
+  ...answered.shape,
+  /** The meetings with another chair or speaker. */
+  recastIds: z.array(z.string()),
+  /** Fingerprints of the plans that went to another hall, as the change left them, by the id of the plan. */
+  planMarks: z.record(z.string(), z.string()),
+  /** The answers to its undo. */
+  undo: answered.nullable(),
+})
+
+const both = (zh: string, en: string) => ({ "zh-CN": zh, en })
+
+/** What version 2 kept in fields of its own, as the answers of the nouns that take it back. */
+function answersOf({
+  subject,
+  instead,
+  open,
+  tasks,
+  quorum,
+  closureId,
+  seats,
+}: z.output<typeof recordV2>): Answered["answers"] {
+  const nameOf = ({ title, role }: (typeof open)[number]) =>
+    role === "CHAIR" ? both(`${title}主持人`, `Chair of ${title}`) : both(`${title}发言人`, `Speaker at ${title}`)
+  const roleLine = (line: (typeof open)[number], zh: string, en: string) => ({
+    key: `${line.role} ${line.meetingId}`,
+    words: both(`${nameOf(line)["zh-CN"]}：${zh}`, `${nameOf(line).en}: ${en}`),
+  })
+  const parts: Answered["answers"] = [
+    {
+      by: "meetings.roles",
+      title: both("主持与发言", "Chair and speakers"),
+      lines: [
+        ...instead.map((line) =>
+          roleLine(line, `${subject.name}改为${line.chosen.name}`, `${line.chosen.name} instead of ${subject.name}`),
+        ),
+        ...open.map((line) => ({ ...roleLine(line, "请指定接替人员", "name a successor"), tone: "open" as const })),
+      ],
+      kept: instead.map((line) => ({
+        key: `${line.role} ${line.meetingId}`,
+        name: nameOf(line),
+        from: subject,
+        to: line.chosen,
+      })),
+    },
+    {
+      by: "tasks.cards",
+      title: both("任务", "Tasks"),
+      lines: tasks.map(({ id, title, owner }) => ({ key: id, words: both(`${title} ${owner}`, `${title} ${owner}`) })),
+      kept: tasks.map(({ id }) => id),
+    },
+    {
+      by: "attendance.quorum",
+      title: both("法定人数", "Quorum"),
+      lines: quorum.map(({ meetingId, title, after, needed }) => ({
+        key: meetingId,
+        words: both(
+          `${title}：预计出席 ${after} 人，法定人数 ${needed} 人`,
+          `${title}: ${after} expected, ${needed} needed`,
+        ),
+      })),
+      kept: null,
+    },
+    { by: "bookings.closure", title: both("会场停用", "Room out of use"), lines: [], kept: closureId },
+  ]
+  return parts.filter(
+    ({ by, lines, kept }) => lines.length > 0 || typeof kept === "string" || (by === "tasks.cards" && seats.length > 0),
+  )
+}
+
+/** LateChange.record. */
+export const recordFormat = frozenFormat(recordV1)
+  .next(recordV2, (older) => ({
+    ...older,
+    format: 2 as const,
+    places: [],
+    halls: [],
+    closed: [],
+    closureId: null,
+    details: null,
+  }))
+  .next(recordV3, (older) =>
+    recordV3.parse({
+      ...older,
+      format: 3,
+      answers: answersOf(older),
+      told: [],
+      recastIds: older.instead.map(({ meetingId }) => meetingId),
+      planMarks: {},
+      undo: null,
+    }),
+  )
+export type ChangeRecord = Newest<typeof recordFormat>

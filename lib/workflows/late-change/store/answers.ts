@@ -1,0 +1,47 @@
+import { z } from "zod"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
+import { type GivenAnswer, RESPONDERS } from "../queries/answers"
+import { cardsToMove } from "../rules/touched"
+import type { Answered, ChangeRecord } from "../schema/record"
+
+/** What a record keeps of an answer: the lines that were acted on, without their choices. */
+const stored = (lines: readonly AnswerLine[], kept: unknown) => ({
+  lines: lines
+    .filter(({ ticked }) => ticked !== false)
+    .map(({ key, words, tone }) => ({ key, words, ...(tone && { tone }) })),
+  kept: z.json().parse(JSON.parse(JSON.stringify(kept ?? null))),
+})
+
+/** Lets each noun do what it has answered. */
+export async function applyAnswers(applying: Applying, given: readonly GivenAnswer[]): Promise<Outcome<Answered>> {
+  const done: Answered = { answers: [], told: [] }
+  for (const { by, title, lines, told = [], apply } of given) {
+    const applied = apply ? await apply(applying) : accept(null)
+    if (!applied.ok) return applied
+    done.answers.push({ by, title, ...stored(lines, applied.value) })
+    done.told.push(...told.map((line) => ({ ...line, id: applying.idOf(line.id) })))
+  }
+  return accept(done)
+}
+
+/** Lets each noun take back what it has done, the last one first. */
+export async function undoAnswers(
+  writing: Writing,
+  record: ChangeRecord,
+  published: boolean,
+): Promise<Outcome<Answered>> {
+  const { subject, details, seats } = record
+  const renaming =
+    details && details.name !== subject.name ? { from: subject, to: { ...subject, name: details.name } } : null
+  const undoing = { ...writing, subject, renaming, cards: cardsToMove(seats), published }
+  const done: Answered = { answers: [], told: [] }
+  for (const { by, title, kept } of [...record.answers].reverse()) {
+    const undone = await RESPONDERS.get(by)?.undo?.(undoing, kept)
+    if (!undone) continue
+    if (!undone.ok) return undone
+    done.answers.unshift({ by, title, ...stored(undone.value.lines, undone.value.kept) })
+    done.told.unshift(...(undone.value.told ?? []))
+  }
+  return accept(done)
+}

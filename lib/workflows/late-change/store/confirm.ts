@@ -1,0 +1,79 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { actorId, type UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { publish } from "@/lib/workflows/publishing/store/publish"
+import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
+import { workOut } from "../queries/work-out"
+import { recordOf } from "../rules/record"
+import { isToPerson, NEWCOMER } from "../rules/suppose"
+import type { ConfirmChange } from "../schema"
+import { recordFormat } from "../schema/record"
+import { applyAnswers } from "./answers"
+import { changeTransaction, proposeChanges } from "./propose"
+import { NOTHING, writePeople } from "./write-people"
+import { writePlaces } from "./write-places"
+import { writeSeats } from "./write-seats"
+
+export type Confirmed = { eventId: string; changeId: string; versionId: string | null }
+
+/**
+ * Does everything a late change needs, in one transaction: leave or the newcomer, times and rooms, the seats of all meetings,
+ * the answers of the nouns, the record, and the proposal of what has changed. Works it out again under the event's lock
+ * and refuses `change_looks_different` when it is not what the user saw. Other refusals are those of the stores that it calls, and
+ * `change_not_ready` with its causes in `locale`. Only for those who run the event.
+ */
+export async function confirmChange(
+  actor: UserActor,
+  ask: ConfirmChange,
+  now: Date,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<Outcome<Confirmed>> {
+  return changeTransaction<Confirmed>(actor, ask.eventId, async (tx, opened) => {
+    const { event } = opened
+    if (ask.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
+    const worked = await workOut(event, ask, now, null, tx, opened.read)
+    if (!worked) return refuse({ code: "nothing_known" })
+    if (worked.shown !== ask.shown) return refuse({ code: "change_looks_different" })
+    const { happened } = ask
+    const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
+    if (!people.ok) return people
+    const places = await writePlaces(tx, actor, event, worked)
+    if (!places.ok) return places
+    const { newcomerId } = people.value
+    const applying = { tx, actor, event, now, idOf: (id: string) => (id === NEWCOMER && newcomerId) || id }
+    const first = await applyAnswers(applying, worked.beforeSeats)
+    if (!first.ok) return first
+    const seats = await writeSeats(tx, actor, event.id, worked, newcomerId)
+    if (!seats.ok) return seats
+    const rest = await applyAnswers(applying, worked.afterSeats)
+    if (!rest.ok) return rest
+    const answers = [...first.value.answers, ...rest.value.answers]
+    const remarks = [...first.value.told, ...rest.value.told]
+    const { planMarks, before: plansBefore } = places.value
+    const record = recordOf(happened, worked, { ...people.value, planMarks, answers, told: remarks })
+    const change = await tx.lateChange.create({
+      data: {
+        eventId: event.id,
+        subjectName: worked.subject.name,
+        record: recordFormat.freeze(record),
+        before: plansBefore.length === 0 ? undefined : keptPlansFormat.freeze({ plans: [...plansBefore] }),
+        at: now,
+        byId: actorId(actor),
+        byName: actor.name,
+      },
+      select: { id: true },
+    })
+    await writeAudit(tx, actor, {
+      eventId: event.id,
+      action: "change.confirm",
+      subject: { kind: "change", id: change.id, title: worked.subject.name },
+      after: { what: happened.what, meetings: worked.lines.meetings.map(({ title }) => title) },
+    })
+    const proposal = { changeId: change.id, goesOut: true, note: ask.ahead, locale }
+    const proposed = ask.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
+    if (!proposed.ok) return proposed
+    if (ask.ahead !== "" && proposed.value) await publish(tx, actor, event, proposed.value, now, null)
+    return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value })
+  })
+}

@@ -1,0 +1,91 @@
+import { printedRecords } from "@/lib/session/documents/queries/prints"
+import { staleMeetings } from "@/lib/session/documents/queries/stale-prints"
+import { type DocumentAsk, documentAsk } from "@/lib/session/documents/schema"
+import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
+import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
+import { asksOf } from "@/lib/session/documents/store/reprint"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { changesOf } from "../queries/desk"
+import { peopleNamed } from "../rules/record"
+import { changeSheet } from "../rules/sheet"
+
+/** What the newest print of a document was made from, before version `number`. Undefined when there is none. */
+function printedFrom(
+  records: readonly PrintedRecord[],
+  { kind, meeting }: Pick<DocumentAsk, "kind" | "meeting">,
+  number: number,
+): { since: DocumentAsk["version"]; choices: object } | undefined {
+  const print = records.find(
+    (record) => record.kind === kind && record.meetingId === meeting && (record.versionNumber ?? 0) < number,
+  )
+  return (
+    print && {
+      since: print.versionNumber ?? { release: print.releaseNumber ?? 0 },
+      choices: print.contents?.choices ?? {},
+    }
+  )
+}
+
+/**
+ * Everything on paper that one late change needs, as one PDF in the order in which it is carried round: what has changed,
+ * then for each meeting, by time, the cards to touch, new cards, and the outdated pages of what was printed before. Each is
+ * recorded like a print of its own. Only for those who run the event.
+ */
+export async function printChange(
+  actor: UserActor,
+  { eventId, changeId }: { eventId: string; changeId: string },
+  when: { now: Date; locale: Locale },
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const found = await changesOf(actor, eventId, changeId)
+  const [change] = found?.changes ?? []
+  if (!found || !change) return refuse({ code: "no_such_event" })
+  const { record, version } = change
+  const source: DocumentAsk["version"] = version?.number ?? "draft"
+  const ids = new Set(record.meetings.map(({ meetingId }) => meetingId))
+  const stale =
+    source === "draft" ? [] : (await staleMeetings(found.event)).filter((meeting) => ids.has(meeting.meetingId))
+  const outdated = new Map(stale.map((meeting) => [meeting.meetingId, asksOf(meeting)]))
+  const records = await printedRecords(eventId)
+  const number = version?.number ?? Number.POSITIVE_INFINITY
+  const inTime = [...record.meetings].sort((a, b) => (a.startsAt ?? "~").localeCompare(b.startsAt ?? "~"))
+  const asks = inTime.flatMap(({ meetingId: meeting }) => {
+    const known = (outdated.get(meeting) ?? []).filter(({ kind }) => kind !== "sign-in")
+    // Indexes in several orders or sizes may come from different versions, and are printed whole.
+    const [index, another] = new Set(
+      records.flatMap((print) =>
+        print.kind === "index" && print.meetingId === meeting ? JSON.stringify(print.contents?.choices) : [],
+      ),
+    )
+    const sheets = known.map((ask) =>
+      ask.kind === "index" && index && !another ? { ...ask, since: printedFrom(records, ask, number)?.since } : ask,
+    )
+    // Leave shows on a sign-in list as a remark, by which no print counts as outdated.
+    const signIn = printedFrom(records, { kind: "sign-in", meeting }, number)
+    return signIn
+      ? [
+          ...sheets,
+          {
+            ...documentAsk.parse({ ...signIn.choices, kind: "sign-in", meeting }),
+            version: source,
+            since: signIn.since,
+          },
+        ]
+      : sheets
+  })
+  const listed = new Set(asks.flatMap(({ kind, meeting }) => (kind === "card-changes" && meeting ? meeting : [])))
+  return printTogether(
+    actor,
+    eventId,
+    {
+      subjectId: changeId,
+      version: source,
+      first: (paper) => ({ template: "late-change", data: changeSheet(paper, record, listed) }),
+      people: peopleNamed(record),
+      asks,
+      title: ({ t }) => t("title.lateChange", { name: record.subject.name, what: t(`change.what.${record.what}`) }),
+    },
+    when,
+  )
+}

@@ -1,0 +1,128 @@
+import { authorsOf } from "@/lib/core/events/policy"
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { openDraft } from "@/lib/core/events/store/draft"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
+import type { Tx } from "@/lib/platform/db"
+import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
+import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
+import { writeProposal } from "@/lib/workflows/publishing/store/propose"
+import { draftFindings, type JudgedFinding, scheduleFindings } from "@/lib/workflows/readiness/queries/stream"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { passProposal } from "@/lib/workflows/small-meetings/store/announce"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { touchedBy } from "../rules/record"
+import { recordFormat } from "../schema/record"
+
+/** The draft as it was before a late change. `blockers`: the problems that stood in the way, by kind and meetings. */
+export type OpenedForChange = EventAccess & {
+  readonly read: KnownPlan
+  readonly blockers: ReadonlyMap<string, readonly JudgedFinding[]>
+}
+
+/**
+ * The transaction of a late change or its undo, with the draft open. Seats rarely have blocking problems and take long to
+ * check, so the first try assumes that they had none. If it is refused, it is made again after counting those too.
+ */
+export async function changeTransaction<T>(
+  actor: Actor,
+  eventId: string,
+  work: (tx: Tx, opened: OpenedForChange) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> {
+  const attempt = (before: typeof draftFindings) =>
+    ledgerTransaction<T, Refusal>(async (tx) => {
+      const opened = await openDraft(tx, actor, eventId, "run")
+      if (!opened.ok) return opened
+      // It is taken back as a whole (undo.ts).
+      keepNoSteps(tx)
+      const read = await readPlan(opened.value.event, tx)
+      return work(tx, { ...opened.value, read, blockers: blockersByPlace(await before(read.event, tx, read)) })
+    })
+  const first = await attempt(scheduleFindings)
+  return !first.ok && first.refusal.code === "change_not_ready" ? attempt(draftFindings) : first
+}
+
+const placeOf = ({ code, meetingIds }: JudgedFinding): string => `${code} ${[...meetingIds].sort().join(" ")}`
+
+const blockersByPlace = (findings: readonly JudgedFinding[]): Map<string, JudgedFinding[]> =>
+  groupedBy(readinessOf(findings).blockers, placeOf)
+
+/** As many causes as a refusal names. */
+const NAMED = 3
+
+type Ask = {
+  readonly changeId: string
+  /** False: it was taken back before it was published, so there is nothing to tell of it. */
+  readonly goesOut: boolean
+  readonly note: string
+  readonly locale: Locale
+}
+
+/**
+ * Proposes what a late change has touched, together with the changes that still wait to be checked; everything else stays as
+ * published. Returns the id of the version, or null when there is nothing to correct. Refuses `change_not_ready`, naming them, for problems the
+ * change itself has made: what was published with them before is not held up on the eve.
+ */
+export async function proposeChanges(
+  tx: Tx,
+  actor: Actor,
+  before: OpenedForChange,
+  { changeId, goesOut, note, locale }: Ask,
+  now: Date,
+): Promise<Outcome<string | null>> {
+  const eventId = before.event.id
+  const waiting = await tx.planVersion.findFirst({
+    where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
+    select: { id: true, urgent: true, lateChangeIds: true, draftRevision: true, authorId: true, coAuthorIds: true },
+  })
+  if (waiting?.lateChangeIds.includes(changeId))
+    await tx.planVersion.update({ where: { id: waiting.id }, data: { status: "WITHDRAWN" }, select: { id: true } })
+  const others = waiting?.lateChangeIds.filter((id) => id !== changeId) ?? []
+  // A proposal of the whole draft that knows nothing of the undone change is still right.
+  if (!goesOut && waiting?.urgent === false && !waiting.lateChangeIds.includes(changeId)) return accept(null)
+  const lateChangeIds = goesOut ? [...others, changeId] : others
+  const published = lateChangeIds.length > 0 ? await latestPublished(tx, eventId) : null
+  const access = await eventFor(actor, eventId, tx)
+  if (!published || !access) return accept(null)
+  const { event } = access
+  const changes = await tx.lateChange.findMany({
+    where: { id: { in: lateChangeIds } },
+    select: { record: true, byId: true, undoneAt: true },
+  })
+  const touched = touchedBy(changes.map(({ record }) => recordFormat.open(record)))
+  const read = await readPlan(event, tx)
+  const findings = await draftFindings(event, tx, read)
+  const own = blockersByPlace(findings.filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id))))
+  const made = [...own].flatMap(([place, found]) => found.slice(before.blockers.get(place)?.length ?? 0))
+  if (made.length > 0) {
+    const causes = made.slice(0, NAMED).map(findingWords(locale, event.zone).finding)
+    return refuse({ code: "change_not_ready", causes, more: Math.max(0, made.length - NAMED) })
+  }
+  const carried = waiting?.urgent ? waiting : null
+  const authors = new Set([
+    ...changes.flatMap(({ byId, undoneAt }) => (undoneAt ? [] : byId)),
+    ...(carried ? authorsOf(carried) : []),
+  ])
+  const wasWhole = (carried ?? published).draftRevision === before.event.draftRevision
+  const proposal = {
+    snapshot: withLateChanges(published.snapshot, await draftPlan(tx, event, read), touched),
+    note,
+    // Otherwise further changes of the draft are still to be published.
+    draftRevision: wasWhole ? event.draftRevision : published.draftRevision,
+    meetingIds: [...touched.meetingIds],
+    urgent: true,
+    lateChangeIds,
+    coAuthorIds: [...authors].filter((id) => id !== actorId(actor)),
+  }
+  const { versionId } = await writeProposal(tx, actor, event, proposal, now)
+  // With a note it is published ahead of its check by the caller.
+  if (note === "") await passProposal(tx, actor, event, versionId, now)
+  return accept(versionId)
+}

@@ -1,0 +1,97 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { patchParticipant } from "@/lib/core/people/store/edit"
+import { setRanks } from "@/lib/core/people/store/ranks"
+import { removeParticipants } from "@/lib/core/people/store/remove"
+import type { Tx } from "@/lib/platform/db"
+import { endPresence, lockPresence } from "@/lib/core/presence/store/say"
+import { moveSeats } from "@/lib/seating/store/move"
+import { type ChangeRecord, recordFormat } from "../schema/record"
+import { undoAnswers } from "./answers"
+import { changeTransaction, proposeChanges } from "./propose"
+import { movePlacesBack } from "./undo-places"
+
+type Undone = { eventId: string; versionId: string | null }
+
+/**
+ * Takes a late change back: everybody sits and comes as before, and each noun takes back its answer.
+ * Refuses when somebody has been seated elsewhere
+ * since, so that nobody's later work is lost. What was published already is proposed anew without the change.
+ */
+export async function undoChange(
+  actor: UserActor,
+  { eventId, changeId }: { eventId: string; changeId: string },
+  now: Date,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<Outcome<Undone>> {
+  return changeTransaction<Undone>(actor, eventId, async (tx, opened) => {
+    const change = await tx.lateChange.findFirst({ where: { id: changeId, eventId } })
+    if (!change) return refuse({ code: "no_such_change" })
+    if (change.undoneAt) return refuse({ code: "undone_already" })
+    const record = recordFormat.open(change.record)
+    const published =
+      (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED", lateChangeIds: { has: changeId } } })) > 0
+    const undo = await undoAnswers({ tx, actor, event: opened.event, now }, record, published)
+    if (!undo.ok) return undo
+    const moved = await movePlacesBack(tx, actor, eventId, record, change.before)
+    if (!moved.ok) return moved
+    const back = await putBack(tx, actor, eventId, record, now)
+    if (!back.ok) return back
+    const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
+    const ranked = await setRanks(tx, actor, opened, ranks)
+    if (!ranked.ok) return ranked
+    await tx.lateChange.update({
+      where: { id: changeId },
+      data: { undoneAt: now, undoneByName: actor.name, record: recordFormat.freeze({ ...record, undo: undo.value }) },
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "change.undo",
+      subject: { kind: "change", id: changeId, title: change.subjectName },
+    })
+    const proposed = await proposeChanges(tx, actor, opened, { changeId, goesOut: published, note: "", locale }, now)
+    return proposed.ok ? accept({ eventId, versionId: proposed.value }) : proposed
+  })
+}
+
+/** People and seats as before. Somebody who joined leaves the list, with their seats. */
+async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeRecord, now: Date): Promise<Outcome<null>> {
+  const { subject, newcomer, presenceId, seats } = record
+  if (record.details) {
+    const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch: record.details })
+    if (!patched.ok) return patched
+  }
+  const gone = newcomer?.id
+  for (const { planId, cards } of seats) {
+    const own = cards.filter(({ participationId }) => participationId === gone)
+    const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
+    if (leaves.length === 0) continue
+    const left = await moveSeats(tx, actor, {
+      eventId,
+      planId,
+      moves: leaves.map((move) => ({ ...move, reason: null })),
+    })
+    if (!left.ok) return left
+  }
+  const person = presenceId === null ? null : await lockPresence(tx, eventId, subject.id)
+  const receipt = await tx.presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
+  if (person && receipt) await endPresence(tx, actor, person, receipt, now)
+  for (const { planId, cards } of seats) {
+    const moves = cards
+      .filter(({ participationId, from, to }) => participationId !== gone && from?.seatId !== to?.seatId)
+      .map(({ participationId, from, to }) => ({
+        participationId,
+        from: to?.seatId ?? null,
+        to: from?.seatId ?? null,
+        reason: null,
+      }))
+    if (moves.length === 0) continue
+    const moved = await moveSeats(tx, actor, { eventId, planId, moves })
+    if (!moved.ok) return moved
+  }
+  if (record.what !== "joins" || !newcomer) return accept(null)
+  const removed = await removeParticipants(tx, actor, { eventId, ids: [newcomer.id] })
+  return removed.ok ? accept(null) : removed
+}

@@ -1,0 +1,80 @@
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { ValueRefusal } from "@/lib/core/people/rules/clean"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import { addParticipant, type EditRefusal, patchParticipant } from "@/lib/core/people/store/edit"
+import { setRanks } from "@/lib/core/people/store/ranks"
+import { putSubstitute } from "@/lib/core/people/store/substitute"
+import type { Tx } from "@/lib/platform/db"
+import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { answerFields } from "@/lib/core/presence/schema"
+import { type RecordRefusal, recordAbsence } from "@/lib/core/presence/store/record"
+import { changedRanks } from "@/lib/seating/rules/change/ranks"
+import type { WorkedOut } from "../queries/work-out"
+import { NEWCOMER, type ToPerson } from "../rules/suppose"
+import type { ChangeRecord } from "../schema/record"
+
+type PeopleRefusal = RecordRefusal | EditRefusal | ValueRefusal | { readonly code: "nothing_known" }
+type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details"> & { newcomerId: string | null }
+export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null }
+
+/** Writes who does not come, who comes instead, who joins, the new ranks, or another name or post. */
+export async function writePeople(
+  tx: Tx,
+  actor: Actor,
+  access: EventAccess,
+  happened: ToPerson,
+  { change, before: { participants }, after }: WorkedOut,
+  now: Date,
+): Promise<Outcome<Written, PeopleRefusal>> {
+  const { event } = access
+  const eventId = event.id
+  const rank = async (ranks: ReadonlyMap<string, number>, newcomerId: string | null) => {
+    const stored = await setRanks(tx, actor, access, ranks)
+    const before = participants.filter(({ id }) => ranks.has(id))
+    return stored.ok
+      ? accept({ ...NOTHING, newcomerId, ranks: before.map(({ id, rank }) => ({ participationId: id, rank })) })
+      : stored
+  }
+  if (happened.what === "rank") return rank(changedRanks(participants, change.ranks), null)
+  if (happened.what === "joins") {
+    const { what: _, rank: __, ...own } = happened
+    const added = await addParticipant(tx, actor, { ...BLANK_PERSON, ...own, eventId })
+    if (!added.ok) return added
+    const was = new Map(participants.map((person) => [person.id, person.rank]))
+    const ranks = after.participants.flatMap(({ id, rank }): [string, number][] =>
+      rank === null || rank === was.get(id) ? [] : [[id === NEWCOMER ? added.value.id : id, rank]],
+    )
+    return rank(new Map(ranks), added.value.id)
+  }
+  if (happened.what === "details") {
+    const { who: id, name, post } = happened
+    const patch = { ...(name === "" ? {} : { name }), ...(post === "" ? {} : { post }) }
+    const changed = await patchParticipant(tx, actor, { eventId, id, patch })
+    if (!changed.ok) return changed
+    const old = participants.find((participant) => participant.id === id)
+    return accept({ ...NOTHING, details: old ? { name: old.name, post: old.post } : null })
+  }
+  const { who: participationId, reason, approvedBy } = happened
+  const scope = scopeOfPart(happened.scope, event)
+  if (!scope) return refuse({ code: "nothing_known" })
+  const substitute = happened.what === "substitute" ? happened : null
+  const fields = answerFields.parse({
+    answer: substitute ? "SUBSTITUTE" : "LEAVE",
+    reason,
+    substituteName: substitute?.name,
+    substitutePost: substitute?.post,
+    substitutePhone: substitute?.phone,
+  })
+  const needsApprover = event.settings.leaveNeedsSecondPerson
+  const ask = { eventId, participationId, scope, fields, approvedBy, needsApprover }
+  const recorded = await recordAbsence(tx, actor, ask, now)
+  if (!recorded.ok) return recorded
+  const { presenceId } = recorded.value
+  if (!substitute) return accept({ ...NOTHING, presenceId })
+  const put = await putSubstitute(tx, actor, participationId, substitute)
+  if (!put.ok) return put
+  await tx.presence.update({ where: { id: presenceId }, data: { substituteId: put.value.id } })
+  return accept({ ...NOTHING, presenceId, newcomerId: put.value.id })
+}

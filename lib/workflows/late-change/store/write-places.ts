@@ -1,0 +1,78 @@
+import { changePlan, type RuleRefusal } from "@/lib/schedule/conflicts/store/change-plan"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { MeetingRefusal } from "@/lib/core/meetings/schema"
+import { moveMeetings } from "@/lib/core/meetings/store/move"
+import type { Tx } from "@/lib/platform/db"
+import { planState, seatingSettings } from "@/lib/seating/schema"
+import type { KeptPlan } from "@/lib/seating/schema/kept-plan"
+import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
+import { arrangeSeats } from "@/lib/seating/store/arrange"
+import { keepPlan } from "@/lib/seating/store/kept-plan"
+import { takeToHall } from "@/lib/seating/store/rehall"
+import type { WorkedOut } from "../queries/work-out"
+import type { HallLine } from "../schema/lines"
+
+type PlacesRefusal = MeetingRefusal | RuleRefusal | SeatingRefusal
+type Written = { readonly planMarks: Record<string, string>; readonly before: readonly KeptPlan[] }
+
+/**
+ * Moves the meetings as shown, and takes the seating plans to their new halls.
+ * Refused like any other move when a room is taken, or when a rule set to block saving is broken.
+ */
+export async function writePlaces(
+  tx: Tx,
+  actor: UserActor,
+  event: EventHead,
+  { lines }: WorkedOut,
+): Promise<Outcome<Written, PlacesRefusal>> {
+  const eventId = event.id
+  if (lines.places.length > 0) {
+    const moves = lines.places.map(({ meetingId, revision, is: { from, to, roomId } }) => ({
+      meetingId,
+      revision,
+      from,
+      to,
+      roomId,
+    }))
+    const moved = await changePlan(moveMeetings)(actor, { eventId, moves })
+    if (!moved.ok) return moved
+  }
+  const before: KeptPlan[] = []
+  for (const line of lines.halls) {
+    const kept = await keepPlan(tx, line.planId)
+    const taken = await takeAlong(tx, actor, eventId, line)
+    if (!taken.ok) return taken
+    const { revision } = await tx.seatingPlan.findUniqueOrThrow({
+      where: { id: line.planId },
+      select: { revision: true },
+    })
+    if (kept) before.push({ ...kept, revision })
+  }
+  const planMarks: Record<string, string> = {}
+  for (const { planId } of before) planMarks[planId] = await planMark(tx, planId)
+  return accept({ planMarks, before })
+}
+
+async function takeAlong(
+  tx: Tx,
+  actor: UserActor,
+  eventId: string,
+  { planId, hall, anew }: HallLine,
+): Promise<Outcome<unknown, SeatingRefusal>> {
+  // Without a drawn hall the plan stays as it was: a finding says so until somebody decides.
+  if (hall === "") return accept(null)
+  const taken = await takeToHall(tx, actor, { eventId, planId })
+  if (!taken.ok || !anew) return taken
+  const { settings } = await tx.seatingPlan.findUniqueOrThrow({ where: { id: planId }, select: { settings: true } })
+  return arrangeSeats(tx, actor, { eventId, planId, settings: seatingSettings.parse(settings) })
+}
+
+/** A fingerprint of all that putting a plan back would overwrite. Later changes that have been undone leave it the same. */
+export async function planMark(tx: Tx, planId: string): Promise<string> {
+  const { seats = [], settings, hallId, hallFromId } = (await keepPlan(tx, planId)) ?? {}
+  const taken = seats.map(({ seatId, participationId, locked }) => [seatId, participationId, locked].join()).sort()
+  return fingerprint(JSON.stringify([taken, planState.parse(settings ?? {}), hallId, hallFromId]))
+}

@@ -1,0 +1,34 @@
+import { eventPaper } from "@/lib/session/documents/rules/event-paper"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import { handOutReport } from "@/lib/session/documents/store/report"
+import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
+import { wordsFor } from "@/lib/platform/messages"
+import { lessonsOf } from "../queries/lessons"
+
+/** The lessons that were kept. Those that nobody has decided on are missing, so that whoever closes an event is led to them. */
+export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
+  const { actor, event, locale } = ask
+  const t = wordsFor(locale, "lessons")
+  const lessons = await lessonsOf(event, ask)
+  const kept = lessons.filter(({ state }) => state === "kept")
+  const count = lessons.filter(({ state }) => state === "open").length
+  const table = reportTable(
+    "",
+    [
+      [t("source"), 6],
+      [t("cause"), 18],
+      [t("text"), 18],
+    ],
+    kept.map(({ source, cause, text }) => [t(`sources.${source}`), cause, text]),
+  )
+  const report = { title: t("title"), subtitle: event.title, blocks: [table] }
+  const file = () => handOutReport(actor, event, { report, people: [] }, ask)
+  return {
+    ...eventPaper(kept.length > 0, event.title, wordsFor(locale, "archive"), {
+      key: "lessons",
+      kind: "preparation",
+      file,
+    }),
+    missing: count > 0 ? [{ sentence: t("undecided", { count }), href: `/events/${event.id}/lessons` }] : [],
+  }
+}

@@ -1,0 +1,88 @@
+import { mayReadFindings } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { MEETING_LINES } from "@/lib/workflows/nouns/answers/meeting-lines"
+import type { MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { EVENT_ROW, type ReadinessRow } from "@/lib/workflows/readiness/rules/board"
+import type { TaskRecord } from "@/lib/session/tasks/schema"
+import { type AreaWork, overtaken, pageLines } from "../rules"
+
+/** The work of one meeting by area. What concerns a small meeting's event as a whole concerns that meeting. */
+function workOf(
+  rows: readonly ReadinessRow[],
+  tasks: readonly TaskRecord[],
+  meetingId: string,
+  small: boolean,
+): AreaWork[] {
+  const general = rows.find(({ id }) => id === EVENT_ROW)?.cells ?? []
+  const own = rows.find(({ meetings }) => meetings.some(({ id }) => id === meetingId))?.cells ?? []
+  return general.map((ofEvent, at) => ({
+    area: ofEvent.area,
+    ownerId: own[at]?.ownerId ?? ofEvent.ownerId,
+    findings: [
+      ...(own[at]?.findings.filter(({ meetingIds }) => meetingIds.includes(meetingId)) ?? []),
+      ...(small ? ofEvent.findings : []),
+    ],
+    tasks: tasks.filter((task) => task.area === ofEvent.area && (small || task.meetingId === meetingId)),
+  }))
+}
+
+/**
+ * Everything that one meeting needs, as the nouns say it. Door staff get only the lines of the meeting itself, without owners
+ * or findings. Null when the actor may not see the meeting.
+ */
+export async function meetingPageFor(actor: UserActor, meetingId: string, locale: Locale, now: Date) {
+  const row = await db().meeting.findUnique({ where: { id: meetingId }, select: { eventId: true } })
+  const access = row && (await eventFor(actor, row.eventId))
+  if (!access) return null
+  const { event } = access
+  const [{ snapshot, rows }, state] = await Promise.all([readinessIn(event), stateOfMeeting(meetingId)])
+  const meeting = snapshot.plan.meetings.find(({ id }) => id === meetingId)
+  if (!meeting) return null
+  const { from, to } = meeting
+  const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
+  const ask = { ...access, actor, meeting, phase, locale }
+  const answering = meeting.cancelled ? [] : Object.values(MEETING_LINES)
+  const answers = await Promise.all(answering.map((linesOf) => linesOf(ask, snapshot)))
+  const plans = mayReadFindings(actor) && !meeting.cancelled
+  const t = wordsFor(locale, "meetingPage")
+  const areaLine = ({ area, tasks }: AreaWork): MeetingLine => ({
+    stage: tasks.length > 0 && tasks.every(({ stage }) => stage === "after") ? "after" : "before",
+    order: 70,
+    area,
+    label: wordsFor(locale, "tasks.areas")(area),
+    text: t("tasks", { count: tasks.length }),
+    state: "done",
+    action: { label: t("openArea"), href: `/events/${event.id}/readiness?row=${meetingId}&area=${area}` },
+  })
+  const words = findingWords(locale, event.zone)
+  const lines = pageLines(
+    answers.flat().filter(({ stage }) => plans || stage === "during"),
+    plans ? workOf(rows, snapshot.work, meetingId, isSmallMeeting(event)) : [],
+    areaLine,
+  )
+    .map((line) => (phase === "closed" && line.stage === "before" ? overtaken(line) : line))
+    .map(({ ownerId, findings: [gravest, ...others], ...line }) => ({
+      ...line,
+      owner: listedAs(snapshot.plan.participants, ownerId ?? "")?.name ?? "",
+      finding: gravest && {
+        text: words.finding({ ...gravest, about: undefined }),
+        href:
+          isSmallMeeting(event) && gravest.code === "without_contact"
+            ? `/meetings/${meetingId}/edit`
+            : `/events/${event.id}/${gravest.mendPath}`,
+        others: others.length,
+      },
+    }))
+  return { ...access, meeting, phase, lines }
+}
+export type MeetingPage = NonNullable<Awaited<ReturnType<typeof meetingPageFor>>>

@@ -1,0 +1,28 @@
+import { installation as buses } from "@/lib/logistics/buses/queries/holds"
+import { installation as cars } from "@/lib/cars/cars/queries/installation"
+import { installation as conflicts } from "@/lib/schedule/conflicts/queries/plan"
+import { installation as costs } from "@/lib/logistics/costs/queries/quotas"
+import { installation as documents } from "@/lib/session/documents/queries/compared-plans"
+import { installation as duty } from "@/lib/day/duty/queries"
+import { installation as incidents } from "@/lib/day/incidents/queries/office-plans"
+import { installation as lodging } from "@/lib/logistics/lodging/queries/lodging"
+import { installation as notices } from "@/lib/core/notices/queries/refusals-sent"
+import { installation as veterans } from "@/lib/veterans/queries/dead-on-list"
+import { installation as visits } from "@/lib/logistics/visits/queries/surroundings"
+import type { ByNoun } from "@/lib/core/contracts/noun"
+import type { Installation } from "@/lib/core/contracts/facts"
+
+/** What only an installation knows of an event, such as other events. The `facts` of the same noun receive it. */
+export const INSTALLATION: ByNoun<Installation> = {
+  conflicts,
+  notices,
+  documents,
+  duty,
+  incidents,
+  cars,
+  veterans,
+  lodging,
+  buses,
+  costs,
+  visits,
+}

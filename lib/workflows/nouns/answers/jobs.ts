@@ -1,0 +1,37 @@
+import { jobs as audit } from "@/lib/core/audit/store/jobs"
+import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
+import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
+import { jobs as duty } from "@/lib/day/duty/store/jobs"
+import { jobs as followUp } from "@/lib/follow-up/follow-up/store/jobs"
+import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
+import { jobs as letters } from "@/lib/session/letters/store/jobs"
+import { jobs as materials } from "@/lib/day/materials/store/jobs"
+import { jobs as neighbours } from "@/lib/integration/neighbours/store/jobs"
+import { jobs as notices } from "@/lib/core/notices/store/jobs"
+import { jobs as suggestions } from "@/lib/deputies/suggestions/store/jobs"
+import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
+import { jobs as tokens } from "@/lib/integration/tokens/store/jobs"
+import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
+import { jobs as veterans } from "@/lib/veterans/store/jobs"
+import { jobs as webhooks } from "@/lib/core/webhooks/store/jobs"
+import type { ByNoun, Job } from "@/lib/core/contracts/noun"
+
+/** The work that the server repeats for each noun. */
+export const JOBS: ByNoun<readonly Job[]> = {
+  audit,
+  tokens,
+  webhooks,
+  notices,
+  bookings,
+  neighbours,
+  tasks,
+  invitations,
+  units,
+  letters,
+  duty,
+  veterans,
+  materials,
+  buses,
+  "follow-up": followUp,
+  suggestions,
+}

@@ -1,0 +1,46 @@
+import * as buses from "@/lib/logistics/buses/queries/person-lines"
+import * as carAccounts from "@/lib/cars/car-accounts/queries/person-lines"
+import * as cars from "@/lib/cars/cars/queries/person-lines"
+import * as deputyRecord from "@/lib/deputies/deputy-record/queries/person-lines"
+import * as duty from "@/lib/day/duty/store/person-lines"
+import * as followUp from "@/lib/follow-up/follow-up/queries/person-lines"
+import * as itineraries from "@/lib/session/itineraries/queries/person-lines"
+import * as lodging from "@/lib/logistics/lodging/store/person-lines"
+import * as materials from "@/lib/day/materials/queries/person-lines"
+import * as meals from "@/lib/logistics/meals/queries/person-lines"
+import * as minutes from "@/lib/follow-up/minutes/queries/person-lines"
+import * as notices from "@/lib/core/notices/queries/person-lines"
+import * as presence from "@/lib/core/presence/queries/person-lines"
+import * as replies from "@/lib/deputies/replies/queries/person-lines"
+import * as runSheet from "@/lib/day/run-sheet/queries/person-lines"
+import * as suggestions from "@/lib/deputies/suggestions/queries/person-lines"
+import * as tasks from "@/lib/session/tasks/queries/person-lines"
+import * as veterans from "@/lib/veterans/queries/person-lines"
+import * as visits from "@/lib/logistics/visits/queries/person-lines"
+import * as votes from "@/lib/day/votes/store/person-lines"
+import type { ByNoun } from "@/lib/core/contracts/noun"
+import type { PersonLines } from "@/lib/core/contracts/person-lines"
+
+/** What a noun has to say on a personal page. */
+export const PERSON_LINES: ByNoun<PersonLines> = {
+  presence,
+  notices,
+  itineraries,
+  tasks,
+  votes,
+  duty,
+  cars,
+  "car-accounts": carAccounts,
+  veterans,
+  materials,
+  lodging,
+  buses,
+  meals,
+  visits,
+  "follow-up": followUp,
+  minutes,
+  suggestions,
+  replies,
+  "deputy-record": deputyRecord,
+  "run-sheet": runSheet,
+}

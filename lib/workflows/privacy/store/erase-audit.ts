@@ -1,0 +1,30 @@
+import { ERASABLE } from "@/lib/core/audit/queries/linked"
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Erased } from "@/lib/kernel/tables/erased"
+import type { Tx } from "@/lib/platform/db"
+import { detailsPattern, longerNamesPattern } from "../rules/without-name"
+
+/** SQL: whether a text contains one of `marks`, the person's phone or address, or their name where it can mean nobody else. */
+export const mentions = (text: Prisma.Sql, who: Erased, marks: readonly string[]): Prisma.Sql =>
+  Prisma.sql`EXISTS (SELECT 1 FROM (SELECT ${text} AS text OFFSET 0) stored WHERE stored.text ~* ${detailsPattern(who)}
+    OR EXISTS (SELECT 1 FROM unnest(${[...marks]}::text[]) AS mark WHERE position(mark IN stored.text) > 0)
+    OR NOT ${who.shared} AND position(${who.name} IN regexp_replace(stored.text, ${longerNamesPattern(who)}, ' ', 'g')) > 0)`
+
+/**
+ * Takes the values out of every audit entry about the person, by the person, or that contains the name or one of `details`.
+ * What happened, when, and by whom in the office stays, and the chain stays provable (lib/core/audit/queries/linked.ts).
+ */
+export async function eraseFromAudit(
+  tx: Tx,
+  eventIds: readonly string[],
+  who: Erased,
+  details: readonly string[],
+): Promise<void> {
+  const known = [...who.ids]
+  await tx.$executeRaw`
+    WITH about AS (
+      SELECT e.id, ${ERASABLE} AS digest FROM "AuditEntry" e
+      WHERE e.erased IS NULL AND (e."subjectId" = ANY(${known}) OR e."actorId" = ANY(${known.map((id) => `link:${id}`)})
+        OR (e."eventId" IS NULL OR e."eventId" = ANY(${[...eventIds]})) AND ${mentions(Prisma.sql`concat(e."subjectTitle", ' ', e.before::text, ' ', e.after::text)`, who, details)}))
+    SELECT audit_erase(array_agg(id), array_agg(digest), ${who.pseudonym}) FROM about HAVING count(*) > 0`
+}

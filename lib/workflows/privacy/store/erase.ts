@@ -1,0 +1,159 @@
+import { sealArchives } from "@/lib/workflows/archive/store/archive"
+import { writeAudit } from "@/lib/core/audit/store"
+import { answersFor, personFor } from "@/lib/core/directory/queries/person"
+import { forgetUnusedUnit } from "@/lib/core/directory/store/unused"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Erased } from "@/lib/kernel/tables/erased"
+import { eraseLookups } from "@/lib/platform/channels/members"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { forgetPerson } from "@/lib/core/undo-steps/store/erase"
+import { formerPlaces } from "../queries/former-places"
+import { handOutsAbout } from "../queries/hand-outs"
+import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
+import type { ErasedPerson, PersonAsk } from "../schema"
+import { eraseFromAudit, mentions } from "./erase-audit"
+import { eraseFromRecords } from "./erase-records"
+
+type Places = WholePerson["participations"]
+
+/** A shorter phone number or address says nothing in a text. */
+const SHORTEST_DETAIL = 6
+
+/**
+ * Erases a person in every event: their data, seats, answers, links and appointments go. Published versions, releases and what is
+ * known of prints name a pseudonym instead, and the audit log keeps what happened without the values. Returns the files and
+ * prints that are outside and have to be destroyed by hand. An account of the person stays, and so do archives. Refusals: see wholePersonFor.
+ */
+export const erasePerson = (actor: Actor, ask: PersonAsk): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
+  inTransaction<Outcome<ErasedPerson, PersonRefusal>>(async (tx) => {
+    const place = await tx.participation.findUnique({ where: { id: ask.participationId } })
+    if (place) await lockEvents(tx, await placesOf(tx, place.personId))
+    const found = await wholePersonFor(actor, ask, tx)
+    return found.ok ? accept(await erase(tx, actor, ask, found.value)) : found
+  })
+
+/** The same from the directory, for somebody who is on no event's list. Refusals: no_such_person, not_allowed, person_on_lists. */
+export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }): Promise<Outcome<null>> =>
+  inTransaction<Outcome<null>>(async (tx) => {
+    await tx.$queryRaw`SELECT 1 FROM "Person" WHERE id = ${personId} FOR UPDATE`
+    const person = await personFor(actor, personId, tx)
+    if (!person) return refuse({ code: "no_such_person" })
+    if (!(await answersFor(actor, [personId], tx))) return refuse({ code: "not_allowed" })
+    const places = await placesOf(tx, personId)
+    // The office's own list has no page, and has everybody who ever got a message about a car.
+    if (places.some(({ eventId }) => eventId !== OFFICE_ID)) return refuse({ code: "person_on_lists" })
+    const participations = [...places, ...(await formerPlaces([personId], tx))]
+    await lockEvents(tx, participations)
+    await erase(
+      tx,
+      actor,
+      { eventId: null, participationId: personId },
+      { personId, name: person.name, participations },
+    )
+    return accept(null)
+  })
+
+/**
+ * The same for the office's rule, also for somebody on no list. `former`: places they had on lists, which published versions
+ * still hold. False when the person is gone already.
+ */
+export const eraseByRule = async (personId: string, former: Places): Promise<boolean> => {
+  const erased = await inTransaction(async (tx) => {
+    await lockEvents(tx, [...(await placesOf(tx, personId)), ...former])
+    const [person] = await tx.$queryRaw<{ name: string }[]>`SELECT name FROM "Person" WHERE id = ${personId} FOR UPDATE`
+    if (!person) return accept(false)
+    const participations = [...(await placesOf(tx, personId)), ...former]
+    const { eventId = null, id = personId } = participations[0] ?? {}
+    await erase(tx, THE_PROGRAM, { eventId, participationId: id }, { personId, name: person.name, participations })
+    return accept(true)
+  })
+  return erased.value
+}
+
+const placesOf = (tx: Tx, personId: string): Promise<Places> =>
+  tx.participation.findMany({ where: { personId }, select: { id: true, eventId: true } })
+
+/** Writers of an event take turns; several events are locked in one order. */
+const lockEvents = (tx: Tx, places: Places): Promise<unknown> =>
+  tx.$queryRaw`SELECT id FROM "Event" WHERE id = ANY(${places.map(({ eventId }) => eventId)}) ORDER BY id FOR UPDATE`
+
+async function erase(
+  tx: Tx,
+  actor: Actor,
+  { eventId, participationId }: { eventId: string | null; participationId: string },
+  person: WholePerson,
+) {
+  const participationIds = person.participations.map(({ id }) => id)
+  const eventIds = [...new Set(person.participations.map((place) => place.eventId))]
+  const copies = await handOutsAbout(participationIds, tx)
+  const { who, details } = await tracesOf(tx, person)
+  // The office's own tasks name people who are on no list of it.
+  const searched = [...new Set([...eventIds, OFFICE_ID])]
+  await sealArchives(tx, eventIds)
+  await eraseFromRecords(tx, searched, who, { byRule: actor === THE_PROGRAM })
+  await forgetPerson(tx, person.personId)
+  await eraseSteps(tx, searched, who, [...who.ids, ...details])
+  await eraseFromAudit(tx, searched, who, details)
+  await eraseMessages(tx, participationIds, details)
+  await eraseLookups(tx, details)
+  await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
+  await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
+  await tx.occupancy.deleteMany({ where: { subjectKind: "PERSON", subjectId: person.personId } })
+  await tx.participation.deleteMany({ where: { id: { in: participationIds } } })
+  const { unit } = await tx.person.delete({ where: { id: person.personId } })
+  await forgetUnusedUnit(tx, unit)
+  await tx.event.updateMany({ where: { id: { in: eventIds } }, data: { draftRevision: { increment: 1 } } })
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "person.erase",
+    subject: { kind: "participation", id: participationId, title: who.pseudonym },
+    after: { events: eventIds.length, files: copies.length },
+  })
+  return { pseudonym: who.pseudonym, copies }
+}
+
+/** What the person is known by. `details`: phone and email address, whoever else has them too. */
+async function tracesOf(tx: Tx, { personId, participations }: WholePerson) {
+  const { name, phone, email, unit, post } = await tx.person.findUniqueOrThrow({ where: { id: personId } })
+  const details = [phone, email].filter((detail) => detail.length >= SHORTEST_DETAIL)
+  const alike = [{ name: { contains: name } }, { phone: { in: details } }, { email: { in: details } }]
+  const others = await tx.person.findMany({ where: { id: { not: personId }, OR: alike } })
+  const ownOnly = (detail: string): string =>
+    details.includes(detail) && !others.some((other) => other.phone === detail || other.email === detail) ? detail : ""
+  const merges = await tx.personMerge.findMany({ where: { keptId: personId }, select: { goneId: true } })
+  const who: Erased = {
+    ids: new Set([personId, ...merges.map(({ goneId }) => goneId), ...participations.map(({ id }) => id)]),
+    name,
+    pseudonym: await nextPseudonym(tx),
+    shared: name.length < 2 || others.some((other) => other.name === name),
+    longerNames: others.flatMap((other) => (other.name !== name && other.name.includes(name) ? other.name : [])),
+    phone: ownOnly(phone),
+    email: ownOnly(email),
+    unitAndPost: `${unit} ${post}`,
+  }
+  return { who, details }
+}
+
+/** Deletes sent and waiting messages to the person. */
+const eraseMessages = (tx: Tx, participationIds: readonly string[], details: readonly string[]): Promise<number> =>
+  tx.$executeRaw`
+    DELETE FROM "OutboxMessage" WHERE EXISTS (
+      SELECT 1 FROM (SELECT unnest(${[...participationIds, ...details]}::text[]) AS mark
+        UNION ALL SELECT id FROM "PersonalLink" WHERE "participationId" = ANY(${[...participationIds]})) marks
+      WHERE position(mark IN payload::text) > 0)`
+
+/** What can still be taken back must not bring the person back. */
+const eraseSteps = (tx: Tx, eventIds: readonly string[], who: Erased, marks: readonly string[]): Promise<number> =>
+  tx.$executeRaw`
+    DELETE FROM "Step" step WHERE "eventId" = ANY(${[...eventIds]})
+      AND ${mentions(Prisma.sql`concat(words::text, data::text)`, who, marks)}`
+
+/** 已删除人员 7: each number is given once. */
+async function nextPseudonym(tx: Tx): Promise<string> {
+  const [next] = await tx.$queryRaw<{ number: number }[]>`SELECT nextval('erased_person')::int AS number`
+  return wordsFor("zh-CN", "privacy")("pseudonym", { number: next?.number ?? 0 })
+}

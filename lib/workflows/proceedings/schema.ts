@@ -1,0 +1,30 @@
+import { z } from "zod"
+import { clockTime, idInput } from "@/lib/core/events/schema"
+import type { Zone } from "@/lib/kernel/zoned"
+import type { MeetingState, TimedMeeting } from "@/lib/core/meeting-state/schema"
+
+export const stillOpenAsk = z.object({ eventId: idInput, meetingId: idInput })
+
+export const changeStateAsk = z.discriminatedUnion("to", [
+  stillOpenAsk.extend({ to: z.enum(["notBegun", "doorsOpen", "inSession"]) }),
+  /** With a time, a meeting that is closed already gets that one instead. */
+  stillOpenAsk.extend({ to: z.literal("closed"), time: clockTime.optional() }),
+  stillOpenAsk.extend({ to: z.literal("reopened"), reason: z.string().trim().min(2).max(200) }),
+])
+export type ChangeStateAsk = z.output<typeof changeStateAsk>
+
+/** What the control of a meeting's state shows. `now` is in milliseconds. */
+export type StateView = {
+  readonly eventId: string
+  readonly meeting: TimedMeeting
+  readonly state: MeetingState
+  readonly zone: Zone
+  readonly now: number
+  readonly mayChange: boolean
+}
+
+/** What the dialog for closing shows: the proposed clock time, and what is still open. */
+export type ClosingView = {
+  readonly time: string
+  readonly matters: readonly { readonly text: string; readonly path: string }[]
+}

@@ -1,0 +1,64 @@
+import { timeAtMeeting } from "@/lib/day/attendance/rules/roll"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { mayChangeState } from "@/lib/core/meeting-state/policy"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import { mayFollow, typedEnd, usualEnd } from "@/lib/core/meeting-state/rules"
+import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import { writeState } from "@/lib/core/meeting-state/store"
+import { MEETING_STATES } from "@/lib/workflows/nouns/answers/meeting-state"
+import type { MeetingNow, StateChange } from "@/lib/core/contracts/meeting-state"
+import type { RunPress } from "@/lib/day/run-sheet/schema"
+import { takePresses } from "@/lib/day/run-sheet/store/press"
+import { recordWebhooks } from "@/lib/core/webhooks/store/record"
+import { timedMeeting } from "./queries"
+import type { ChangeStateAsk } from "./schema"
+
+/** Writes a state and tells every noun. */
+async function applyState(change: StateChange): Promise<Outcome<null>> {
+  const { tx, actor, event, meeting, before, after, now } = change
+  await writeState(tx, actor, { eventId: event.id, meetingId: meeting.id, title: meeting.title }, after)
+  if ((after.phase === "closed") !== (before.phase === "closed")) {
+    const kind = after.phase === "closed" ? "meeting.closed" : "meeting.reopened"
+    await recordWebhooks(tx, [{ kind, data: { eventId: event.id, meetingId: meeting.id } }], now)
+  }
+  for (const { onStateChange } of Object.values(MEETING_STATES)) {
+    const followed = await onStateChange?.(change)
+    if (followed && !followed.ok) return followed
+  }
+  return accept(null)
+}
+
+function instantAsked(
+  ask: ChangeStateAsk,
+  before: MeetingState,
+  { event: { zone }, meeting, now }: MeetingNow,
+): Outcome<number> {
+  if (ask.to !== "closed") return accept(now.getTime())
+  if (ask.time === undefined) return accept(usualEnd(before, meeting, now.getTime()))
+  const typed = timeAtMeeting({ startsAt: meeting.from * 60_000, endsAt: meeting.to * 60_000, zone }, ask.time)
+  return typedEnd(typed, meeting, now.getTime())
+}
+
+/**
+ * Changes the state of a meeting, in one transaction with all that follows from it. A second press for the same state changes
+ * nothing. Refusals: meeting_not_held, changed_meanwhile, those of `typedEnd` and `inEventAs`, and those of the nouns.
+ */
+export const changeMeetingState = (actor: Actor, ask: ChangeStateAsk, now: Date): Promise<Outcome<null>> =>
+  inEventAs(actor, ask.eventId, mayChangeState, async (tx, event) => {
+    const meeting = await timedMeeting(ask, tx)
+    if (!meeting) return refuse({ code: "meeting_not_held" })
+    const before = await stateOfMeeting(meeting.id, tx)
+    if (before.phase !== ask.to && !mayFollow(before.phase, ask.to)) return refuse({ code: "changed_meanwhile" })
+    if (before.phase === ask.to && !(ask.to === "closed" && ask.time)) return accept(null)
+    const since = instantAsked(ask, before, { event, meeting, now })
+    if (!since.ok) return since
+    const after = { phase: ask.to, since: since.value, reason: ask.to === "reopened" ? ask.reason : "" }
+    return applyState({ tx, actor, event, meeting, now, before, after })
+  })
+
+/** Takes presses on a run sheet. Its first step begins the meeting and its last closes it. Refusals: see `takePresses`. */
+export const pressSteps = (actor: Actor, ask: MeetingInEvent, presses: readonly RunPress[], now: Date) =>
+  takePresses(actor, { ...ask, presses, applyState }, now)

@@ -1,0 +1,47 @@
+import { z } from "zod"
+import type { Change } from "@/lib/session/itineraries/schema"
+import type { Tx } from "@/lib/platform/db"
+
+const remarks = z
+  .array(z.object({ id: z.string(), words: z.record(z.string(), z.string()), about: z.string().optional() }))
+  .default([])
+/** What publishing reads of LateChange.record. Its first two versions have neither field. */
+const ofRecord = z.object({ told: remarks, undo: z.object({ told: remarks }).nullish() })
+
+/**
+ * What these late changes tell people beyond their schedules, by participation id: of a change that has been taken back, what its
+ * undo tells. People who have left the list are left out. Callers check permissions.
+ */
+export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise<Map<string, Change[]>> {
+  if (ids.length === 0) return new Map()
+  const rows = await tx.lateChange.findMany({
+    where: { id: { in: [...ids] } },
+    select: { record: true, undoneAt: true },
+    orderBy: [{ at: "asc" }, { id: "asc" }],
+  })
+  const all = rows.flatMap(({ record, undoneAt }) => {
+    const read = ofRecord.parse(record)
+    return (undoneAt ? read.undo : read)?.told ?? []
+  })
+  const listed = await tx.participation.findMany({
+    where: { id: { in: all.map(({ id }) => id) } },
+    select: { id: true },
+  })
+  return new Map(
+    listed.map(({ id }) => [
+      id,
+      all.filter((line) => line.id === id).map(({ id: _, ...line }) => ({ ...line, code: "late_change" as const })),
+    ]),
+  )
+}
+
+/** Late changes that the whole draft takes along: those that wait to be checked, and those that were only saved or returned. */
+export async function unpublishedChanges(tx: Tx, eventId: string): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT c.id FROM "LateChange" c, LATERAL (
+      SELECT count(*) AS times FROM "PlanVersion" v
+      WHERE v."eventId" = c."eventId" AND v.status = 'PUBLISHED' AND c.id = ANY(v."lateChangeIds")) published
+    -- A change is published once, and once more when it is taken back.
+    WHERE c."eventId" = ${eventId} AND published.times = (c."undoneAt" IS NOT NULL)::int ORDER BY c.at, c.id`
+  return rows.map(({ id }) => id)
+}

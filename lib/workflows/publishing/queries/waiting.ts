@@ -1,0 +1,69 @@
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
+import { eventIn } from "@/lib/core/events/queries/current"
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+
+const PLACES = {
+  version_to_check: "publish",
+  version_to_publish: "publish",
+  version_returned: "publish",
+  change_to_check: "change/check",
+  change_to_correct: "change/records",
+} as const
+
+/** Whether no version was published after a published one, or proposed after any other. */
+const isLatest = async ({ eventId, id, number }: { eventId: string; id: string; number: number | null }) =>
+  (await db().planVersion.count({
+    where: { eventId, ...(number === null ? { id: { gt: id } } : { number: { gt: number } }) },
+  })) === 0
+
+/** Versions to check, to publish or to propose again, and urgent changes that were published ahead of their check. */
+export const waiting: Waiting = async ({ actor, now, locale, events }) => {
+  if (events.size === 0) return []
+  const ahead = { status: "PUBLISHED", urgent: true } as const
+  // A small meeting has its notice checked on its own page.
+  const large = { kind: { not: "meeting" } }
+  const rows = await db().planVersion.findMany({
+    where: {
+      eventId: { in: [...events.keys()] },
+      OR: [
+        { event: large, status: { in: ["PROPOSED", "CHECKED"] } },
+        { event: large, status: "RETURNED", authorId: actor.id },
+        { ...ahead, checkedAt: null },
+        { ...ahead, returnReason: { not: null } },
+      ],
+    },
+    omit: { snapshot: true },
+    orderBy: { proposedAt: "asc" },
+  })
+  const t = wordsFor(locale, "publishing")
+  const items: WaitingItem[] = []
+  for (const row of rows) {
+    const event = eventIn(events, row.eventId)
+    const mayRun = mayRunEvent(actor, event.membership)
+    const add = (code: keyof typeof PLACES, by: string, detail: string) =>
+      items.push({
+        code,
+        id: row.id,
+        due: row.urgent ? now : event.due,
+        kind: t("waiting.kind"),
+        sentence: t(`waiting.sentences.${code}`, { by }),
+        detail,
+        href: `/events/${event.id}/${PLACES[code]}`,
+        button: t(`waiting.buttons.${code}`),
+        marks: "publish",
+        eventId: event.id,
+      })
+    const objection = [row.checkerName ?? "", row.returnReason ?? ""] as const
+    if (row.status === "RETURNED") {
+      if (mayRun && (await isLatest(row))) add("version_returned", ...objection)
+    } else if (row.status === "PUBLISHED" && row.checkedAt) {
+      if (mayRun && (await isLatest(row))) add("change_to_correct", ...objection)
+    } else if (row.status === "CHECKED") {
+      if (mayRun) add("version_to_publish", row.authorName, row.note)
+    } else if (mayCheckVersion(actor, event.membership, authorsOf(row)))
+      add(row.urgent ? "change_to_check" : "version_to_check", row.authorName, row.note)
+  }
+  return items
+}

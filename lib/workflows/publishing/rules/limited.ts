@@ -1,0 +1,89 @@
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { pick } from "@/lib/kernel/pick"
+
+/** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
+function replaced<T extends { readonly id: string }>(
+  older: readonly T[],
+  newer: readonly T[],
+  ids: ReadonlySet<string>,
+): T[] {
+  const fresh = new Map(newer.filter(({ id }) => ids.has(id)).map((item) => [item.id, item]))
+  const kept = older.map((item) => fresh.get(item.id) ?? item)
+  const known = new Set(older.map(({ id }) => id))
+  return [...kept, ...[...fresh.values()].filter(({ id }) => !known.has(id))]
+}
+
+/**
+ * The published plan with these meetings and people as they are in the draft. Everything else the office is still working
+ * on stays unpublished. People, rooms and halls the meetings need come along.
+ */
+export function limitedPlan(
+  published: PlanSnapshot,
+  draft: PlanSnapshot,
+  meetingIds: ReadonlySet<string>,
+  personIds: ReadonlySet<string>,
+): PlanSnapshot {
+  const meetings = draft.meetings.filter(({ id }) => meetingIds.has(id))
+  const seating = draft.seating.filter(({ meetingId }) => meetingIds.has(meetingId))
+  const known = new Set(published.people.map(({ id }) => id))
+  const needed = [
+    ...meetings.flatMap((meeting) => [...meeting.attend, ...meeting.chair, ...meeting.speak, ...meeting.serve]),
+    ...seating.flatMap((plan) => plan.seats.map((seat) => seat.participationId)),
+  ]
+  const people = new Set([...personIds, ...needed.filter((id) => !known.has(id))])
+  const groups = new Set(draft.people.flatMap(({ id, groupId }) => (people.has(id) && groupId !== null ? groupId : [])))
+  const gone = new Set(published.people.flatMap(({ id }) => (personIds.has(id) ? id : [])))
+  for (const { id } of draft.people) gone.delete(id)
+  return {
+    ...published,
+    groups: replaced(published.groups, draft.groups, groups),
+    people: replaced(published.people, draft.people, people).filter(({ id }) => !gone.has(id)),
+    rooms: replaced(published.rooms, draft.rooms, new Set(meetings.flatMap(({ roomId }) => roomId ?? []))),
+    halls: replaced(published.halls, draft.halls, new Set(seating.map(({ hallId }) => hallId))),
+    meetings: replaced(published.meetings, draft.meetings, meetingIds),
+    seating: [...published.seating.filter(({ meetingId }) => !meetingIds.has(meetingId)), ...seating],
+  }
+}
+
+/** What late changes have touched. */
+export type Touched = {
+  /** Meetings with other people or seats, including the following. */
+  readonly meetingIds: ReadonlySet<string>
+  /** Meetings at another time or in another room. */
+  readonly movedIds: ReadonlySet<string>
+  /** Meetings with another chair or speaker. */
+  readonly recastIds: ReadonlySet<string>
+  readonly personIds: ReadonlySet<string>
+}
+
+/**
+ * The published plan with late changes. Of the meetings they touch it takes from the draft who comes and who sits where;
+ * time, room, chair and agenda only where the changes are about these. Meetings that were never published stay so.
+ */
+export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
+  const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
+  const meetings = published.meetings.flatMap(({ away: _, ...old }) => {
+    const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
+    if (!fresh) return []
+    return {
+      ...old,
+      ...pick(fresh, ["attend", "chair", "speak", "serve"]),
+      ...(fresh.away ? { away: fresh.away } : {}),
+      ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
+      ...(touched.recastIds.has(old.id) ? pick(fresh, ["chairText", "agenda"]) : {}),
+    }
+  })
+  const seating = meetings.flatMap(({ id, roomId, away = [] }) => {
+    const seatsIn = (plan: PlanSnapshot) => plan.seating.filter(({ meetingId }) => meetingId === id)
+    if (roomId === drafted.get(id)?.roomId) return seatsIn(draft)
+    // The draft's seats are in a room that has not been published.
+    const absent = new Set(away.map(({ participationId }) => participationId))
+    return seatsIn(published).map((old) => ({
+      ...old,
+      seats: old.seats.filter((seat) => !absent.has(seat.participationId)),
+    }))
+  })
+  const rooms = draft.rooms.filter(({ id }) => !published.rooms.some((room) => room.id === id))
+  const meetingIds = new Set(meetings.map(({ id }) => id))
+  return limitedPlan(published, { ...draft, meetings, seating, rooms }, meetingIds, touched.personIds)
+}

@@ -1,0 +1,177 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { mayRunEvent } from "@/lib/core/events/policy"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { lockForDay } from "@/lib/core/events/store/lock"
+import { inviteByMail } from "@/lib/session/invitations/store/send"
+import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
+import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import { decideStep } from "@/lib/session/itineraries/rules/flow"
+import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
+import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { Recent } from "@/lib/kernel/recent"
+import { followPublished } from "@/lib/core/meetings/store/published-holds"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { publishedWords } from "@/lib/core/notices/rules/published"
+import { createNotice } from "@/lib/core/notices/store/create"
+import { dryRun } from "@/lib/core/notices/store/rounds"
+import type { ToldWords } from "@/lib/core/notices/store/tell-people"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { publishedNews } from "@/lib/core/webhooks/rules/published"
+import { recordWebhooks } from "@/lib/core/webhooks/store/record"
+import { datesLine, firstMeetingLines, nextEntry } from "../rules/first-mail"
+import { checkLocked, type StepRefusal } from "./check"
+import { lockVersion } from "./lock"
+import { tellOfMeeting } from "./tell-of-meeting"
+import { writeItineraries } from "./write-itineraries"
+
+export type Published = { eventId: string; number: number; affected: number; mails: number }
+
+/**
+ * 发布: publishes a checked version exactly as it was frozen, under the next number. Writes in one transaction: the
+ * version, everybody's itinerary with the changes since the last version, a notice to everybody affected (for the first
+ * version: to all), the mails, and the audit row. When two versions are published at once, one is refused; numbers have
+ * no gaps.
+ */
+export const publishVersion = (
+  actor: Actor,
+  versionId: string,
+  now: Date,
+  answerBy: Date | null = null,
+): Promise<Outcome<Published, StepRefusal>> =>
+  inTransaction(async (tx) => {
+    const locked = await lockVersion(tx, actor, versionId)
+    if (!locked.ok) return locked
+    const { event, membership, version } = locked.value
+    if (!mayRunEvent(actor, membership)) return refuse({ code: "not_allowed" })
+    const step = decideStep(version, "publish", actorId(actor))
+    return step.ok ? accept(await publish(tx, actor, event, versionId, now, answerBy)) : step
+  })
+
+/**
+ * 核对无误，发布: somebody else than its author checks an urgent version and publishes it with the same press. Refuses
+ * `not_urgent` for others, which are published by those who run the event.
+ */
+export const confirmUrgent = (
+  actor: Actor,
+  versionId: string,
+  now: Date,
+): Promise<Outcome<Published, StepRefusal | { readonly code: "not_urgent" }>> =>
+  inTransaction<Outcome<Published, StepRefusal | { readonly code: "not_urgent" }>>(async (tx) => {
+    const checked = await checkLocked(tx, actor, versionId, now)
+    if (!checked.ok) return checked
+    const { event, version } = checked.value
+    return version.urgent
+      ? accept(await publish(tx, actor, event, versionId, now, null))
+      : refuse({ code: "not_urgent" })
+  })
+
+/** Publishes a version that may be published, in a transaction that has locked its event. */
+export async function publish(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  versionId: string,
+  now: Date,
+  answerBy: Date | null,
+): Promise<Published> {
+  const last = await latestPublished(tx, event.id)
+  const number = (last?.number ?? 0) + 1
+  const parts = await writeItineraries(tx, versionId, last)
+  const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
+  const { urgent } = await tx.planVersion.update({ where: { id: versionId }, data, select: { urgent: true } })
+  await followPublished(tx, event.id)
+  const about = { versionId, now, answerBy, urgent }
+  const { affected, mails } = isSmallMeeting(event)
+    ? await tellOfMeeting(tx, actor, event, { ...about, before: last?.snapshot ?? null }, parts)
+    : await tell(tx, actor, event, { ...about, number }, parts)
+  await inviteByMail(
+    tx,
+    event,
+    parts.map(([id, part]) => [id, part.revised]),
+    now,
+  )
+  const plan = await frozenPlan(tx, event.id, versionId)
+  if (plan) await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
+  const subject = { kind: "version", id: versionId, title: event.title }
+  await writeAudit(tx, actor, {
+    eventId: event.id,
+    action: "version.publish",
+    subject,
+    after: { number, affected },
+  })
+  return { eventId: event.id, number, affected, mails }
+}
+
+async function tell(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  about: { versionId: string; number: number; now: Date; answerBy: Date | null; urgent: boolean },
+  parts: readonly [string, PersonalVersion][],
+): Promise<{ affected: number; mails: number }> {
+  const affected = parts.filter(([, part]) => part.changes.length > 0)
+  if (affected.length === 0) return { affected: 0, mails: 0 }
+  const wording = perLanguage((locale) => wordsFor(locale, "changes"))
+  // Thousands are told the same.
+  const sentences = new Recent<string>(1000)
+  const lineOf = (change: Change, entries: readonly ItineraryEntry[], locale: Locale): string => {
+    const key = locale + JSON.stringify(change)
+    return (
+      sentences.get(key) ??
+      sentences.set(key, changeWords(change, wording(locale), event.zone, locale, startsOf(entries)))
+    )
+  }
+  const first = about.number === 1
+  const notices = perLanguage((locale) => wordsFor(locale, "notices"))
+  const dates = perLanguage((locale) => datesLine(event, locale, notices(locale)))
+  const draft = {
+    event,
+    kind: "PUBLISHED" as const,
+    versionId: about.versionId,
+    meetingId: null,
+    asksAbout: "EVENT" as const,
+    words: (locale: Locale) => publishedWords(about.number, wordsFor(locale, "notices")),
+    wantsAnswer: true,
+    answerBy: about.answerBy,
+    now: about.now,
+    urgent: about.urgent,
+  }
+  const copies = affected.map(([participationId, { changes, entries }]) => ({
+    participationId,
+    changes,
+    essentials(locale: Locale): string[] {
+      if (changes[0]?.code !== "person_added") return []
+      const next = nextEntry(entries, about.now)
+      return [dates(locale), ...(next ? firstMeetingLines(next, event.zone, locale, notices(locale)) : [])]
+    },
+    short(): ToldWords["short"] {
+      if (changes[0]?.code !== "person_added") return { kind: "change" }
+      const next = nextEntry(entries, about.now)
+      return next?.room ? { kind: "plan", at: new Date(next.startsAt), where: placeOf(next) } : undefined
+    },
+    lines: (locale: Locale) =>
+      changes.filter(({ code }) => !first || code === "late_change").map((change) => lineOf(change, entries, locale)),
+  }))
+  return { affected: affected.length, mails: (await createNotice(tx, actor, draft, copies)).mails }
+}
+
+/** What publishing the proposed version would send and cost. Nothing is kept. Refusals: nobody_chosen, and those of `lockForDay`. */
+export const tryPublishing = (actor: Actor, { eventId, name }: { eventId: string; name: string }, now: Date) =>
+  dryRun(async (tx) => {
+    const access = await lockForDay(tx, actor, eventId, maySendNotices)
+    if (!access.ok) return access
+    const version = await tx.planVersion.findFirst({
+      where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
+      select: { id: true },
+    })
+    const done = version && (await publish(tx, actor, access.value.event, version.id, now, null))
+    const notice = version && (await tx.notice.findFirst({ where: { versionId: version.id } }))
+    return done && notice
+      ? accept({ noticeId: notice.id, recipients: done.affected })
+      : refuse({ code: "nobody_chosen" })
+  }, name)

@@ -1,0 +1,68 @@
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/itineraries"
+import { type EarlierPart, follow, type PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import type { Tx } from "@/lib/platform/db"
+import { inChunks } from "@/lib/platform/in-chunks"
+import { toldByLateChanges } from "../queries/late-told"
+
+type Last = { readonly id: string; readonly snapshot: PlanSnapshot }
+
+/**
+ * Writes everybody's part of a version that is being published. Whoever is not touched gets a copy of their part of the
+ * `last` version. What its late changes tell a person counts among that person's changes. Returns the parts of the others, by participation id.
+ */
+export async function writeItineraries(
+  tx: Tx,
+  versionId: string,
+  last: Last | null,
+): Promise<[string, PersonalVersion][]> {
+  const select = { ...PLAN_KEY, lateChangeIds: true }
+  const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, select })
+  const plan = await storedPlan(tx, version)
+  const remarks = await toldByLateChanges(tx, version.lateChangeIds)
+  const touched = last ? touchedPeople(last.snapshot, plan) : new Set(plan.people.map(({ id }) => id))
+  for (const id of remarks.keys()) touched.add(id)
+  const fresh = itinerariesOf(plan, touched)
+  const earlier = last ? await earlierParts(tx, last, touched) : new Map<string, () => EarlierPart>()
+  const ids = [...new Set([...fresh.keys(), ...earlier.keys(), ...remarks.keys()])]
+  if (last)
+    await tx.$executeRaw`
+      INSERT INTO "Itinerary" ("versionId", "participationId", entries, changes)
+      SELECT ${versionId}, "participationId", entries, '[]'::jsonb FROM "Itinerary"
+      WHERE "versionId" = ${last.id} AND "participationId" <> ALL(${ids})`
+  const parts: [string, PersonalVersion][] = []
+  const rowOf = (participationId: string): string => {
+    const part = follow(earlier.get(participationId)?.() ?? null, fresh.get(participationId) ?? null)
+    part.changes.push(...(remarks.get(participationId) ?? []))
+    parts.push([participationId, part])
+    return JSON.stringify({
+      versionId,
+      participationId,
+      entries: entriesFormat.freeze(part.entries),
+      changes: changesFormat.freeze(part.changes),
+    })
+  }
+  await inChunks(
+    ids,
+    rowOf,
+    (rows) => tx.$executeRaw`
+      INSERT INTO "Itinerary" SELECT * FROM jsonb_populate_recordset(NULL::"Itinerary", ${`[${rows.join()}]`}::jsonb)`,
+  )
+  return parts
+}
+
+/** Each part is opened when it is asked for. */
+async function earlierParts(tx: Tx, last: Last, people: ReadonlySet<string>): Promise<Map<string, () => EarlierPart>> {
+  const listed = new Set(last.snapshot.people.map(({ id }) => id))
+  const rows = await tx.$queryRaw<{ id: string; entries: string }[]>`
+    SELECT "participationId" AS id, entries::text FROM "Itinerary"
+    WHERE "versionId" = ${last.id} AND "participationId" = ANY(${[...people]})`
+  return new Map(
+    rows.map(({ id, entries }) => [
+      id,
+      () => ({ entries: entriesFormat.open(JSON.parse(entries)), listed: listed.has(id) }),
+    ]),
+  )
+}

@@ -1,0 +1,47 @@
+import { mayReadFindings } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { worksFor } from "@/lib/core/events/rules/lead-time"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import { reachedIn } from "@/lib/core/notices/queries/receipts"
+import { db, type Tx } from "@/lib/platform/db"
+import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
+import { readinessRows } from "../rules/board"
+import { gatesOf } from "../rules/gates"
+import { findingStream } from "./stream"
+
+/** The board and the gates of an event. Callers check permissions. */
+export async function readinessIn(event: EventHead, tx?: Tx) {
+  const client = tx ?? db()
+  const [{ snapshot, findings }, leads, closings, reached, versions] = await Promise.all([
+    findingStream(event, tx),
+    areaLeadsOf(event.id, client),
+    client.gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
+    reachedIn(client, event.id),
+    client.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } }),
+  ])
+  const rows = readinessRows(snapshot, findings, leads, reached)
+  const { now, work, office } = snapshot
+  const ground = { zone: event.zone, now, work, works: worksFor(event, office.ownDays), published: versions > 0 }
+  return { snapshot, findings, rows, gates: gatesOf(rows, closings, ground) }
+}
+
+/** The same for a user, with names, and the waivers that cover nothing any more. Null when they may not read findings. */
+export async function readinessFor(actor: Actor, eventId: string) {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadFindings(actor)) return null
+  const [board, waivers] = await Promise.all([
+    readinessIn(access.event),
+    db().waiver.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
+  ])
+  const covered = new Set(board.findings.flatMap(({ waived }) => waived?.findingKey ?? []))
+  const { people, numberOf } = indexRoster(board.snapshot.plan.participants)
+  return {
+    ...access,
+    ...board,
+    nameOf: (id: string | null): string => people[numberOf.get(id ?? "") ?? -1]?.name ?? "",
+    unusedWaivers: waivers.filter(({ findingKey }) => !covered.has(findingKey)),
+  }
+}
+export type ReadinessDesk = NonNullable<Awaited<ReturnType<typeof readinessFor>>>

@@ -1,0 +1,63 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { inForce, waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
+import type { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import { type DraftRefusal, lockDraft } from "@/lib/core/events/store/draft"
+import { coverOf } from "@/lib/core/findings/rules/cover"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction } from "@/lib/platform/db"
+import { findingStream } from "../queries/stream"
+
+export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
+
+/**
+ * 注明理由: waives a finding of any noun with a reason and an end, in the actor's name. For those who run the event.
+ * Covers only this finding: any change but the loss of members makes it open again. Refuses `no_such_finding` when it has changed or
+ * disappeared, and `waiver_end_passed` when the end is before `now`.
+ */
+export const waiveFinding = (
+  actor: Actor,
+  { eventId, findingKey, reason, until: day }: z.output<typeof waiveAsk>,
+  now: Date,
+): Promise<Outcome<null, WaiverRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<null, WaiverRefusal>> => {
+    const locked = await lockDraft(tx, actor, eventId, "run")
+    if (!locked.ok) return locked
+    const { event } = locked.value
+    const { findings } = await findingStream(event, tx)
+    const finding = findings.find(({ key }) => key === findingKey)
+    if (!finding) return refuse({ code: "no_such_finding" })
+    const until = waiverEnd(day, event)
+    if (!inForce({ until }, now)) return refuse({ code: "waiver_end_passed" })
+    const who = { userId: actorId(actor), userName: actor.name, reason, until, members: [...coverOf(finding).members] }
+    const where = { eventId_findingKey: { eventId, findingKey } }
+    await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who }, update: who })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "finding.waive",
+      subject: { kind: "finding", id: findingKey, title: event.title },
+      after: { reason, until: day },
+    })
+    return accept(null)
+  })
+
+/** Revokes a waiver. */
+export const unwaiveFinding = (
+  actor: Actor,
+  { eventId, findingKey }: z.output<typeof unwaiveAsk>,
+): Promise<Outcome<null, WaiverRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<null, WaiverRefusal>> => {
+    const locked = await lockDraft(tx, actor, eventId, "run")
+    if (!locked.ok) return locked
+    const found = await tx.waiver.findUnique({ where: { eventId_findingKey: { eventId, findingKey } } })
+    if (!found) return refuse({ code: "no_such_finding" })
+    await tx.waiver.delete({ where: { id: found.id } })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "finding.unwaive",
+      subject: { kind: "finding", id: findingKey, title: locked.value.event.title },
+      before: { reason: found.reason, by: found.userName },
+    })
+    return accept(null)
+  })

@@ -1,0 +1,32 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { SEARCHES } from "@/lib/workflows/nouns/answers/search"
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import { best } from "../rules/best"
+
+const MOST = 5
+
+/** What all nouns find of that which the actor may see. Ignores an event the actor may not see. */
+export async function searchFor(
+  actor: UserActor,
+  eventId: string | null,
+  query: string,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<SearchHit[]> {
+  if (query === "") return []
+  const access = eventId === null ? null : await eventFor(actor, eventId)
+  const question: SearchQuestion = {
+    actor,
+    event: access?.event ?? null,
+    query,
+    locale,
+    best: (items, nameOf, most = MOST) => {
+      const keyed = items.map((item) => ({ item, searchKey: knownSearchKey(nameOf(item)) }))
+      return best(keyed, query, most).map(({ item }) => item)
+    },
+  }
+  const searches = Object.values(SEARCHES).sort((a, b) => a.order - b.order)
+  return (await Promise.all(searches.map(({ search }) => search(question)))).flat()
+}

@@ -1,0 +1,33 @@
+import type { UserActor } from "@/lib/kernel/actor"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { seriesOf } from "./list"
+import { usableRooms } from "./preview"
+import { possibleOwners } from "./start"
+
+/** What the form lets its user choose from. */
+export type FormChoices = {
+  userId: string
+  zone: string
+  rooms: { id: string; name: string; venueName: string; layout: string; capacity: number; needsApproval: boolean }[]
+  /** `title` and `roomId`: those of its next meeting. */
+  bodies: { id: string; name: string; title: string; roomId: string }[]
+  owners: { id: string; name: string }[]
+}
+
+export async function formChoices(actor: UserActor): Promise<FormChoices> {
+  const [{ zone }, rooms, series, owners] = await Promise.all([
+    officeSettingsOf(),
+    usableRooms(actor),
+    seriesOf(actor),
+    possibleOwners(actor),
+  ])
+  return {
+    userId: actor.id,
+    zone,
+    rooms: rooms.map(({ id, name, venueName, layouts, capacity, needsApproval = false }) => {
+      return { id, name, venueName, layout: layouts[0]?.layout ?? "", capacity, needsApproval }
+    }),
+    bodies: series.map(({ bodyId, name, next }) => ({ id: bodyId, name, ...next })),
+    owners: owners.map(({ id, displayName }) => ({ id, name: displayName })),
+  }
+}

@@ -1,0 +1,121 @@
+import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
+import type { BodyMemberRow } from "@/lib/core/directory/schema/body"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { nameKey } from "@/lib/core/names/rules/normalise"
+import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { nameOrder } from "@/lib/core/people/rules/name-order"
+import type { Tx } from "@/lib/platform/db"
+import { readPastedNames } from "../rules/pasted-names"
+import { settleName } from "../rules/settle-name"
+import { AS_NEW, MOST_PEOPLE, type WhoFields } from "../schema"
+import type { Invited, Invitee, NameQuestion } from "../schema/people"
+
+const known = ({ id, name, unit, post }: Pick<Invitee, "name" | "unit" | "post"> & { id: string }): Invitee => ({
+  key: id,
+  personId: id,
+  name,
+  unit,
+  post,
+  phone: "",
+  email: "",
+  part: "DEPUTY",
+})
+
+/**
+ * Members by rank; those without one follow in the body's order of names. Where nobody has a rank, the order of the body's list
+ * stands for it. Null for a body that the actor does not keep.
+ */
+async function membersOf(actor: Actor, bodyId: string, day: string, tx: Tx): Promise<Invitee[] | null> {
+  const body = await bodyFor(actor, bodyId, tx)
+  if (!body) return null
+  const rows = await membersOn(actor, bodyId, day, tx)
+  const unranked = rows
+    .filter(({ rank }) => rank === null)
+    .map((row, index) => ({ ...row, groupId: null, groupPosition: 0, listNumber: index + 1 }))
+  const ordered: BodyMemberRow[] = [
+    ...rows.filter(({ rank }) => rank !== null),
+    ...(unranked.length === rows.length ? unranked : nameOrder(unranked, body.settings.customs)),
+  ]
+  return ordered.map((row) => ({
+    ...known({ ...row, id: row.personId }),
+    part: row.category === "DEPUTY" ? "DEPUTY" : "OBSERVER",
+  }))
+}
+
+/** Ranks by person, all from the one body or session that ranks most of them: ranks of two lists say nothing of each other. */
+async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Map<string, number | null>> {
+  const ranked = { personId: { in: personIds }, rank: { not: null } }
+  const members = await tx.bodyMember.findMany({
+    where: { ...ranked, untilDay: null, body: { ...keptBodies(actor), archivedAt: null } },
+    select: { bodyId: true, personId: true, rank: true },
+    orderBy: { bodyId: "desc" },
+  })
+  const listed = await tx.participation.findMany({
+    where: { ...ranked, event: { ...visibleEvents(actor), kind: "event", archivedAt: null } },
+    select: { eventId: true, personId: true, rank: true },
+    orderBy: { eventId: "desc" },
+  })
+  const lists = [
+    ...groupedBy(members, (row) => row.bodyId).values(),
+    ...groupedBy(listed, (row) => row.eventId).values(),
+  ]
+  const [longest = []] = lists.sort((a, b) => b.length - a.length)
+  return new Map(longest.map(({ personId, rank }) => [personId, rank]))
+}
+
+async function pastedPeople(actor: Actor, who: WhoFields, tx: Tx): Promise<Invited> {
+  const { names, unread } = readPastedNames(who.names)
+  // The body is the group that such words name.
+  const wanted = names.filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
+  const persons = await personsNamed(
+    tx,
+    actor,
+    wanted.map(({ name }) => name),
+  )
+  const byName = groupedBy(persons, ({ name }) => nameKey(name))
+  const people: Invitee[] = []
+  const questions: NameQuestion[] = []
+  for (const pasted of wanted) {
+    const { meant, question } = settleName(pasted, byName.get(nameKey(pasted.name)) ?? [], who.answers[pasted.key])
+    const { key, name, unit, post, phone, email, part } = pasted
+    if (question) questions.push(question)
+    if (meant === AS_NEW) people.push({ key, personId: null, name, unit, post, phone, email, part })
+    else if (meant) people.push({ ...known(meant), phone, email, part })
+  }
+  return { people, questions, unread }
+}
+
+const UNRANKED = Number.MAX_SAFE_INTEGER
+
+/**
+ * Everybody whom the form names on an ISO day, once each and in the order of rank, those who attend before those who observe.
+ * `alsoIds`: persons who may be named although the actor could not pick them, because they are on the list already.
+ */
+export async function invitedBy(
+  actor: Actor,
+  who: WhoFields,
+  { day, alsoIds = [] }: { day: string; alsoIds?: readonly string[] },
+  tx: Tx,
+): Promise<Outcome<Invited>> {
+  const members = who.bodyId === "" ? [] : await membersOf(actor, who.bodyId, day, tx)
+  if (!members) return refuse({ code: "no_such_body" })
+  const allowed = {
+    OR: [{ id: { in: [...alsoIds] } }, { AND: [await joinablePersons(tx, actor), { id: { not: "" } }] }],
+  }
+  const rows = await tx.person.findMany({ where: { id: { in: who.personIds }, AND: allowed } })
+  const picked = rows.map(known).sort((a, b) => who.personIds.indexOf(a.key) - who.personIds.indexOf(b.key))
+  const pasted = await pastedPeople(actor, who, tx)
+  const others = [...picked, ...pasted.people]
+  const ranks = await knownRanks(actor, who.asListed ? [] : others.flatMap(({ personId }) => personId ?? []), tx)
+  others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))
+  const listed = [...groupedBy([...members, ...others], ({ key }) => key).values()]
+    .flatMap(([first]) => (first && !who.without.includes(first.key) ? [first] : []))
+    .map((person) => ({ ...person, part: who.parts[person.key] ?? person.part }))
+  if (listed.length + pasted.questions.filter(({ answer }) => answer === "").length > MOST_PEOPLE)
+    return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
+  const people = [...listed.filter(({ part }) => part === "DEPUTY"), ...listed.filter(({ part }) => part !== "DEPUTY")]
+  return accept({ ...pasted, people })
+}

@@ -1,0 +1,114 @@
+import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { UserActor } from "@/lib/kernel/actor"
+import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
+import { db } from "@/lib/platform/db"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { heldBy, nextTitleOf } from "./start"
+
+const PAGE = 30
+const WITH_ROOM = { room: { select: { name: true, venue: { select: { name: true } } } } } as const
+
+const placeOf = (room: { name: string; venue: { name: string } } | null): string =>
+  room ? roomTitle({ venueName: room.venue.name, name: room.name }) : ""
+
+export type MeetingLine = {
+  id: string
+  title: string
+  startsAt: Date | null
+  endsAt: Date | null
+  place: string
+  people: number
+  state: "cancelled" | "checking" | "sent" | "unreached" | "unsent"
+}
+
+type Listing = { when: "upcoming" | "past"; page: number; bodyId?: string; now: Date }
+
+/** One page of the small meetings that the actor may see: the next first, or the latest first. */
+export async function meetingListPage(
+  actor: UserActor,
+  { when, page, bodyId, now }: Listing,
+): Promise<{ lines: MeetingLine[]; pages: number }> {
+  const event = { ...visibleEvents(actor), kind: "meeting", bodyId }
+  const where =
+    when === "past" ? { event, endsAt: { lte: now } } : { event, OR: [{ endsAt: { gt: now } }, { endsAt: null }] }
+  const [count, rows] = await Promise.all([
+    db().meeting.count({ where }),
+    db().meeting.findMany({
+      where,
+      include: WITH_ROOM,
+      orderBy: [{ startsAt: when === "past" ? "desc" : "asc" }, { id: "asc" }],
+      skip: (page - 1) * PAGE,
+      take: PAGE,
+    }),
+  ])
+  const eventId = { in: rows.map((row) => row.eventId) }
+  const [people, versions, unreached] = await Promise.all([
+    db().participation.groupBy({
+      by: ["eventId"],
+      where: { eventId, category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
+      _count: true,
+    }),
+    db().planVersion.findMany({ where: { eventId }, select: { eventId: true, status: true } }),
+    unreachedCounts(when === "upcoming" ? eventId.in : []),
+  ])
+  const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, cancelledAt }): MeetingLine => {
+    const has = (status: string): boolean =>
+      versions.some((version) => version.eventId === own && version.status === status)
+    const sent = unreached.has(own) ? "unreached" : "sent"
+    const state = cancelledAt ? "cancelled" : has("PROPOSED") ? "checking" : has("PUBLISHED") ? sent : "unsent"
+    return {
+      id,
+      title,
+      startsAt,
+      endsAt,
+      place: placeOf(room),
+      people: people.find((row) => row.eventId === own)?._count ?? 0,
+      state,
+    }
+  })
+  return { lines, pages: Math.ceil(count / PAGE) }
+}
+
+export type Series = {
+  bodyId: string
+  name: string
+  count: number
+  latest: { id: string; title: string; startsAt: Date | null; roomId: string | null } | null
+  next: { title: string; roomId: string }
+}
+
+/** The bodies that meet, with their meetings so far. A congress meets in sessions, which are events. */
+export async function seriesOf(actor: UserActor): Promise<Series[]> {
+  const bodies = (await bodiesOf(actor)).filter(({ kind }) => kind !== "congress")
+  return Promise.all(
+    bodies.map(async (body): Promise<Series> => {
+      const { id: bodyId, name, settings } = body
+      const latest = await db().meeting.findFirst({
+        where: { event: { ...heldBy(bodyId), ...visibleEvents(actor) } },
+        orderBy: { startsAt: "desc" },
+        select: { id: true, title: true, startsAt: true, roomId: true },
+      })
+      const next = { title: await nextTitleOf(body, latest?.title), roomId: latest?.roomId ?? settings.roomId }
+      return { bodyId, name, count: await db().event.count({ where: heldBy(bodyId) }), latest, next }
+    }),
+  )
+}
+
+/** What stands at the top of the page of any meeting. Null when the actor may not see it. */
+export async function meetingHead(actor: UserActor, meetingId: string) {
+  const row = await db().meeting.findUnique({ where: { id: meetingId }, include: WITH_ROOM })
+  const access = row && (await eventFor(actor, row.eventId))
+  if (!row || !access) return null
+  const { title, startsAt, endsAt, chairText, cancelledAt, room } = row
+  return {
+    title,
+    startsAt,
+    endsAt,
+    chairText,
+    cancelled: cancelledAt !== null,
+    place: placeOf(room),
+    zone: access.event.zone,
+  }
+}

@@ -1,0 +1,125 @@
+import { routedPeople } from "@/lib/core/channels/queries"
+import { hasOpenChannel } from "@/lib/core/channels/rules"
+import { authorsOf, mayCheckVersion, maySeePersonalData } from "@/lib/core/events/policy"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { frozenPlan, latestPublished, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
+import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
+import {
+  meetingNoticeWords,
+  NOTICE_OCCASIONS,
+  type NoticeOccasion,
+  occasionsOf,
+} from "@/lib/workflows/publishing/rules/meeting-notice"
+import { differsFrom } from "../rules/unsent"
+import { checkerFor, roomObstacle, type SmallMeeting } from "./meeting"
+
+type NoticeText = { occasion: NoticeOccasion; title: string; body: string; names: string[] }
+/** Somebody whom no message reaches, with what there is to find them by. */
+export type Unreached = { id: string; name: string; unit: string; phone: string; hasMail: boolean }
+
+export type NoticeDesk = {
+  /** unsent: nothing has gone out yet. changed: something has, and is out of date. */
+  state: "unsent" | "changed" | "checking" | "sent"
+  /** What goes out next, or what went out last. */
+  texts: NoticeText[]
+  unreached: Unreached[]
+  sentAt: Date | null
+  /** Whom the press goes to; "" = straight to the people. */
+  checkerName: string
+  /** The proposal that the reader can check. */
+  versionToCheck: string | null
+  returned: { by: string; reason: string } | null
+  room: Awaited<ReturnType<typeof roomObstacle>>
+  unseated: string[]
+}
+
+/** The two plans between which the shown notice lies: the next to go out, or else the last that told anybody. */
+async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[], next: PlanSnapshot | null) {
+  const published = heads
+    .filter(({ status }) => status === "PUBLISHED")
+    .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))
+  const planOf = async (head: VersionHead | undefined) => (head ? frozenPlan(db(), event.id, head.id) : null)
+  if (next) return { before: await planOf(published[0]), after: next, sentAt: null }
+  const last = await db().notice.findFirst({ where: { eventId: event.id, kind: "PUBLISHED" }, orderBy: { id: "desc" } })
+  const at = Math.max(
+    0,
+    published.findIndex(({ id }) => id === last?.versionId),
+  )
+  const after = await planOf(published[at])
+  return after && { before: await planOf(published[at + 1]), after, sentAt: published[at]?.publishedAt ?? null }
+}
+
+async function unreachedOf(
+  actor: UserActor,
+  small: SmallMeeting,
+  plan: PlanSnapshot,
+  ids: string[],
+): Promise<Unreached[]> {
+  const { open, people } = await routedPeople(db(), small.event.id, ids)
+  const { maskPhones } = await officeSettingsOf()
+  const shown = (phone: string): string =>
+    !maySeePersonalData(actor, small.membership) ? "" : maskPhones ? maskedPhone(phone) : phone
+  const units = new Map(plan.people.map(({ id, unit }) => [id, unit]))
+  return people
+    .filter(({ route }) => !hasOpenChannel(open, route))
+    .map(({ id, name, phone, email }) => ({
+      id,
+      name,
+      unit: units.get(id) ?? "",
+      phone: shown(phone),
+      hasMail: email !== "",
+    }))
+}
+
+/** Where the notice of a small meeting stands, with whom it tells and in which words. `small` comes from `smallMeetingFor`. */
+export async function noticeDeskOf(actor: UserActor, small: SmallMeeting): Promise<NoticeDesk> {
+  const { event, meeting, membership } = small
+  const [current, last, heads, sender, checker, room] = await Promise.all([
+    draftPlan(db(), event),
+    latestPublished(db(), event.id),
+    versionHeads(db(), event.id),
+    noticeSenderOf(db(), event),
+    checkerFor(db(), small.bodyId, actor.id),
+    roomObstacle(db(), meeting),
+  ])
+  const [newest] = heads
+  const proposal = heads.find(({ status }) => status === "PROPOSED")
+  const proposed = proposal && (await frozenPlan(db(), event.id, proposal.id))
+  const isChecking = proposed && !differsFrom(proposed, current) && (checker !== null || proposal.authorId !== actor.id)
+  const state = isChecking ? "checking" : !last ? "unsent" : differsFrom(last.snapshot, current) ? "changed" : "sent"
+  const step = await shownStep(small, heads, state === "sent" ? null : current)
+  const { before, after, sentAt } = step ?? { before: null, after: current, sentAt: null }
+  const occasions = occasionsOf(before, after, before ? diffSnapshots(before, after) : new Map())
+  const wording = { locale: DEFAULT_LOCALE, t: wordsFor(DEFAULT_LOCALE, "notices") }
+  const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
+    const plan = occasion === "invited" || occasion === "changed" ? after : (before ?? after)
+    const people = after.people
+      .filter(({ id }) => occasions.get(id) === occasion)
+      .sort((a, b) => a.listNumber - b.listNumber)
+    return { occasion, ...meetingNoticeWords(occasion, plan, sender, wording), names: people.map(({ name }) => name) }
+  })
+  const { attend = [], away = [] } = current.meetings[0] ?? {}
+  const placed = new Set([...(current.seating[0]?.seats ?? []), ...away].map(({ participationId }) => participationId))
+  return {
+    state,
+    texts: texts.filter(({ names }) => names.length > 0),
+    unreached: await unreachedOf(actor, small, after, [...occasions.keys()]),
+    sentAt,
+    checkerName: checker && checker !== "missing" ? checker.name : "",
+    versionToCheck: isChecking && mayCheckVersion(actor, membership, authorsOf(proposal)) ? proposal.id : null,
+    returned:
+      newest?.status === "RETURNED" && state !== "sent"
+        ? { by: newest.checkerName ?? "", reason: newest.returnReason ?? "" }
+        : null,
+    room,
+    unseated: current.people.filter(({ id }) => attend.includes(id) && !placed.has(id)).map(({ name }) => name),
+  }
+}

@@ -1,0 +1,126 @@
+import { mayDecide } from "@/lib/schedule/bookings/policy"
+import { seriesWorld } from "@/lib/schedule/bookings/queries/series-world"
+import { holderIn } from "@/lib/schedule/bookings/rules/clash"
+import { type Offer, offersFor } from "@/lib/schedule/bookings/rules/offers"
+import { isOpen, onDayOff } from "@/lib/schedule/bookings/rules/opening"
+import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
+import { calendarDay } from "@/lib/core/events/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { sourceLabel } from "@/lib/kernel/sentence"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import { WITHHELD } from "@/lib/core/holds/rules/room-taken"
+import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { mayHoldMeetings } from "../policy"
+import type { PreviewAsk } from "../schema"
+import type { Invited } from "../schema/people"
+import { invitedBy } from "./invited"
+import { smallMeetingFor } from "./meeting"
+
+/** What stands in the way of a room at the typed time; it is free when it has no entry. `by`, `from`, `to`: what holds it. */
+type RoomClash = { state: "closed" } | ({ state: "taken"; by: string } & Interval)
+
+export type MeetingPreview = Invited & {
+  /** Null until day and times are complete and in order. */
+  slot: Interval | null
+  dayOff: boolean
+  clashes: Record<string, RoomClash>
+  /** For a chosen room that is not free or too small: the nearest free rooms, then the nearest free times in it. */
+  offers: Offer[]
+  /** By person: what else they have at that time. */
+  busy: Record<string, string[]>
+}
+
+/** Rooms that everybody may book, and those on which the actor decides. */
+export const usableRooms = async (actor: UserActor): Promise<RoomDto[]> =>
+  (await plainRooms()).filter((room) => room.bookable !== false || mayDecide(actor, room.keeperId ?? null))
+
+/** In the same building, then on the same floor, then the smallest. */
+const byNearness =
+  (chosen: RoomDto) =>
+  (a: RoomDto, b: RoomDto): number =>
+    Number(b.venueId === chosen.venueId) - Number(a.venueId === chosen.venueId) ||
+    Number(b.floor === chosen.floor) - Number(a.floor === chosen.floor) ||
+    a.capacity - b.capacity
+
+type Wanted = { slot: Interval; count: number; roomId: string; without: string[]; settings: OfficeSettings; now: Date }
+
+async function roomsAt(actor: UserActor, { slot, count, roomId, without, settings, now }: Wanted) {
+  const rooms = await usableRooms(actor)
+  const roomIds = rooms.map(({ id }) => id)
+  const world = await seriesWorld({ roomIds, occurrences: [slot], without, settings, now: toMinutes(now) })
+  const clashes: Record<string, RoomClash> = {}
+  for (const room of world.rooms.values()) {
+    const holder = holderIn(world, room, slot)
+    const hidden = holder?.confidential && holder.createdById !== actor.id
+    if (holder)
+      clashes[room.id] = { state: "taken", by: hidden ? WITHHELD : holder.title, from: holder.from, to: holder.to }
+    else if (!isOpen(room, slot, settings.zone, settings.ownDays)) clashes[room.id] = { state: "closed" }
+  }
+  const chosen = rooms.find(({ id }) => id === roomId)
+  const facts = world.rooms.get(roomId)
+  if (!chosen || !facts || (!clashes[roomId] && chosen.capacity >= count)) return { clashes, offers: [] }
+  const others = rooms
+    .filter(({ capacity }) => capacity >= count)
+    .sort(byNearness(chosen))
+    .flatMap(({ id }) => world.rooms.get(id) ?? [])
+  const offers = offersFor(world, slot, facts, others, settings)
+  const times = chosen.capacity >= count ? offers.filter((offer) => offer.roomId === roomId) : []
+  return { clashes, offers: [...offers.filter((offer) => offer.roomId !== roomId), ...times] }
+}
+
+async function busyAt(
+  slot: Interval,
+  { people }: Invited,
+  without: readonly string[],
+  { zone, locale }: { zone: Zone; locale: Locale },
+): Promise<Record<string, string[]>> {
+  const participants = people.flatMap(({ personId }) => (personId ? [{ personId }] : []))
+  const busy: Record<string, string[]> = {}
+  const holds = await outsideHolds(db(), { eventId: "", within: slot, rooms: [], participants })
+  for (const { subjectId, title, asOf } of holds.filter(({ causeId }) => !without.includes(causeId))) {
+    const what =
+      asOf === undefined
+        ? title || WITHHELD
+        : sourceLabel({ source: title, asOf }, wordsFor(locale, "conflicts")("asOf"), zone, locale)
+    busy[subjectId] = [...(busy[subjectId] ?? []), what]
+  }
+  return busy
+}
+
+/** What the form shows while it is typed in. Writes nothing; everything is checked again on saving. */
+export async function previewMeeting(
+  actor: UserActor,
+  ask: PreviewAsk,
+  now: Date,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<Outcome<MeetingPreview>> {
+  if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
+  const settings = await officeSettingsOf()
+  const own = ask.meetingId === "" ? null : await smallMeetingFor(actor, ask.meetingId)
+  const day = calendarDay.safeParse(ask.day).data ?? dayOf(now, settings.zone)
+  const listed = own?.mayRun
+    ? await db().participation.findMany({ where: { eventId: own.event.id }, select: { personId: true } })
+    : []
+  const invited = await invitedBy(actor, ask, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
+  if (!invited.ok) return invited
+  const typed = slotOf(ask, settings.zone)
+  if (!typed.ok || typed.value.from === null || typed.value.to === null)
+    return accept({ ...invited.value, slot: null, dayOff: false, clashes: {}, offers: [], busy: {} })
+  const slot = { from: typed.value.from, to: typed.value.to }
+  const without = [own?.meeting.id ?? "", ask.bookingId].filter((id) => id !== "")
+  const count = invited.value.people.length
+  const [rooms, busy] = await Promise.all([
+    roomsAt(actor, { slot, count, roomId: ask.roomId, without, settings, now }),
+    busyAt(slot, invited.value, without, { zone: settings.zone, locale }),
+  ])
+  return accept({ ...invited.value, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
+}

@@ -1,0 +1,172 @@
+import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
+import { HOLDING } from "@/lib/schedule/bookings/schema"
+import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { UserActor } from "@/lib/kernel/actor"
+import { chineseNumber } from "@/lib/kernel/chinese-number"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { OWNER_ROLES } from "../policy"
+import { ordinalOf, withOrdinal, withTerm } from "../rules/series"
+import { type MeetingForm, NO_CHAIR, typedForm } from "../schema"
+import { type SmallMeeting, smallMeetingFor } from "./meeting"
+
+/** What the form begins with. `after`: the meeting whose customs it keeps. */
+export type FormStart = { form: MeetingForm; after: string; bookingId: string }
+
+const blankForm = (actor: UserActor): MeetingForm =>
+  typedForm.parse({ title: "", day: "", from: "09:00", to: "11:00", endDay: "", contactName: actor.name.slice(0, 50) })
+
+function timesOf(from: Date, to: Date, zone: Zone): Pick<MeetingForm, "day" | "from" | "to" | "endDay"> {
+  const day = dayOf(from, zone)
+  return { day, from: timeOf(from, zone), to: timeOf(to, zone), endDay: dayOf(to, zone) === day ? "" : dayOf(to, zone) }
+}
+
+/** The accounts that can own a key task: the actor, and colleagues whose details that would not give away. */
+export async function possibleOwners(actor: UserActor, tx: Tx = db()) {
+  const visible = { AND: [await joinablePersons(tx, actor), { id: { not: "" } }] }
+  return tx.user.findMany({
+    where: { disabledAt: null, role: { in: [...OWNER_ROLES] }, OR: [{ personId: null }, { person: visible }] },
+    select: { id: true, displayName: true, personId: true },
+    orderBy: { id: "asc" },
+  })
+}
+
+/** The meetings of a body's series that are not cancelled. */
+export const heldBy = (bodyId: string) => ({ bodyId, kind: "meeting", meetings: { some: { cancelledAt: null } } })
+
+/** The number after that of the body's latest meeting, which may have begun a new count. */
+export async function nextNumberOf(tx: Tx, bodyId: string): Promise<number> {
+  const latest = await tx.event.findFirst({
+    where: { ...heldBy(bodyId), number: { not: null } },
+    orderBy: [{ startsOn: "desc" }, { number: "desc" }],
+    select: { number: true },
+  })
+  return (latest?.number ?? 0) + 1
+}
+
+/** The title of a body's next meeting: that of the one before with the next number, or one made of the body's name. */
+export async function nextTitleOf({ id: bodyId, name, term }: BodyHead, lastTitle?: string): Promise<string> {
+  const number = await nextNumberOf(db(), bodyId)
+  if (lastTitle) return withOrdinal(lastTitle, number)
+  const t = wordsFor(DEFAULT_LOCALE, "smallMeetings")
+  return t(name.endsWith("会议") ? "series.titleOfMeeting" : "series.titleOfBody", {
+    body: withTerm(name, term),
+    number: chineseNumber(number),
+  })
+}
+
+/** The form of a meeting as it stands. */
+export async function formOfMeeting(actor: UserActor, { event, meeting, bodyId }: SmallMeeting): Promise<MeetingForm> {
+  const meetingId = meeting.id
+  const [listed, chair, agenda, tasks, owners, members] = await Promise.all([
+    db().participation.findMany({
+      where: { eventId: event.id, category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
+      orderBy: [{ rank: { sort: "asc", nulls: "last" } }, { listNumber: "asc" }, { id: "asc" }],
+    }),
+    db().participation.findFirst({ where: { scopes: { some: { meetingId, role: "CHAIR" } } } }),
+    db().agendaItem.findMany({ where: { meetingId }, orderBy: { position: "asc" } }),
+    db().task.findMany({
+      where: { meetingId },
+      select: { kind: true, owner: { select: { person: { select: { id: true, name: true } } } } },
+    }),
+    possibleOwners(actor),
+    bodyId ? membersOn(actor, bodyId, event.startsOn) : [],
+  ])
+  const personIds = listed.map(({ personId }) => personId)
+  const ownerOf = (kind: string): string => {
+    const person = tasks.find((task) => task.kind === kind)?.owner?.person
+    const isOwner = (user: (typeof owners)[number]) =>
+      user.personId ? user.personId === person?.id : user.displayName === person?.name
+    return owners.find(isOwner)?.id ?? ""
+  }
+  return {
+    ...blankForm(actor),
+    ...(meeting.startsAt && meeting.endsAt ? timesOf(meeting.startsAt, meeting.endsAt, event.zone) : {}),
+    title: meeting.title,
+    roomId: meeting.roomId ?? "",
+    bodyId: members.length > 0 && bodyId ? bodyId : "",
+    personIds,
+    without: members.map(({ personId }) => personId).filter((id) => !personIds.includes(id)),
+    parts: Object.fromEntries(
+      listed.map(({ personId, category }) => [personId, category === "DEPUTY" ? category : "OBSERVER"]),
+    ),
+    asListed: true,
+    chair: chair?.personId ?? NO_CHAIR,
+    agenda: agenda.map(({ title }) => title).join("\n"),
+    note: meeting.note,
+    contactName: event.settings.contactName,
+    contactPhone: event.settings.contactPhone,
+    owners: { NOTICE: ownerOf("NOTICE"), MATERIALS: ownerOf("MATERIALS"), NAME_CARDS: ownerOf("NAME_CARDS") },
+  }
+}
+
+/** As `last`, on a day still to be chosen and with the next number. A body comes with its members of that day, and last time's guests. */
+async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormStart> {
+  const was = await formOfMeeting(actor, last)
+  const { bodyId } = was
+  const members = bodyId ? await db().bodyMember.findMany({ where: { bodyId }, select: { personId: true } }) : []
+  const personIds = was.personIds.filter((id) => !members.some(({ personId }) => personId === id))
+  const step = last.meeting.cancelledAt ? 0 : 1
+  const number = bodyId ? await nextNumberOf(db(), bodyId) : (ordinalOf(was.title) ?? 0) + step
+  const parts = Object.fromEntries(Object.entries(was.parts).filter(([id]) => personIds.includes(id)))
+  const title = withOrdinal(was.title, number)
+  const form = { ...was, title, day: "", endDay: "", agenda: "", note: "", personIds, parts, without: [] }
+  return { form, after: last.meeting.id, bookingId: "" }
+}
+
+async function startOfBody(actor: UserActor, body: BodyHead): Promise<FormStart> {
+  const { id: bodyId, settings } = body
+  const latest = await db().meeting.findFirst({
+    where: { event: { ...heldBy(bodyId), ...visibleEvents(actor) } },
+    orderBy: { startsAt: "desc" },
+    select: { id: true },
+  })
+  const last = latest && (await smallMeetingFor(actor, latest.id))
+  if (last) return startAfter(actor, last)
+  const title = await nextTitleOf(body)
+  const blank = blankForm(actor)
+  const contact = {
+    contactName: settings.customs.contactName || blank.contactName,
+    contactPhone: settings.customs.contactPhone,
+  }
+  return { form: { ...blank, ...contact, title, bodyId, roomId: settings.roomId }, after: "", bookingId: "" }
+}
+
+/** The form for a booking that the actor may read; null for any other. */
+export async function startOfBooking(
+  actor: UserActor,
+  bookingId: string,
+  { anyStatus = false } = {},
+): Promise<FormStart | null> {
+  const booking = await bookingFor(actor, bookingId)
+  if (!booking || booking.hidden || !(anyStatus || HOLDING.includes(booking.status))) return null
+  const { title, roomId, note, people } = booking
+  const times = timesOf(fromMinutes(booking.from), fromMinutes(booking.to), (await officeSettingsOf()).zone)
+  const parts = Object.fromEntries(
+    people.map(({ personId, required }) => [personId, required ? "DEPUTY" : "OBSERVER"] as const),
+  )
+  const personIds = people.map(({ personId }) => personId)
+  return { form: { ...blankForm(actor), ...times, title, roomId, note, personIds, parts }, after: "", bookingId }
+}
+
+/** What the form begins with for the parameters of its address. Null when they name something that the actor may not see. */
+export async function formStart(
+  actor: UserActor,
+  { body, after, booking }: { body?: string; after?: string; booking?: string },
+): Promise<FormStart | null> {
+  if (booking) return startOfBooking(actor, booking)
+  if (after) {
+    const last = await smallMeetingFor(actor, after)
+    return last && startAfter(actor, last)
+  }
+  if (!body) return { form: blankForm(actor), after: "", bookingId: "" }
+  const head = await bodyFor(actor, body)
+  return head && startOfBody(actor, head)
+}

@@ -1,0 +1,22 @@
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { isSame } from "@/lib/kernel/same"
+
+const byId = <T extends { id: string }>(rows: readonly T[]): Record<string, T> =>
+  Object.fromEntries(rows.map((row) => [row.id, row]))
+
+/** What a plan says, without the order of its lists: a late change freezes them in another. */
+const contentOf = ({ meetings, people, rooms, seating }: PlanSnapshot) => ({
+  people: byId(people),
+  rooms: byId(rooms),
+  meetings: meetings.map(({ attend, chair, speak, serve, away = [], ...meeting }) => ({
+    ...meeting,
+    lists: [attend, chair, speak, serve].map((ids) => [...ids].sort()),
+    away: Object.fromEntries(away.map((absence) => [absence.participationId, absence])),
+  })),
+  seats: Object.fromEntries(seating.flatMap(({ seats }) => seats.map((seat) => [seat.participationId, seat]))),
+})
+
+/** Whether the plan as it stands says anything else than a frozen one. */
+export const differsFrom = (frozen: PlanSnapshot, current: PlanSnapshot): boolean =>
+  !isSame(contentOf(frozen), contentOf(planFormat.freeze(current)))

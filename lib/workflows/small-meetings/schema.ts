@@ -1,0 +1,91 @@
+import { z } from "zod"
+import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
+import { roomInput, roomLayout } from "@/lib/core/venues/schema"
+
+/** A larger meeting is planned as an event. */
+export const MOST_PEOPLE = 500
+export const MOST_AGENDA_ITEMS = 100
+export const LONGEST_AGENDA_ITEM = 300
+
+/** 出席 or 列席. */
+const PARTS_TAKEN = ["DEPUTY", "OBSERVER"] as const
+export type PartTaken = (typeof PARTS_TAKEN)[number]
+
+const someId = z.string().max(64).default("")
+/** A person's id, or for a pasted name that is nobody yet, its `PastedName.key`. */
+const personKey = z.string().max(240)
+/** What a pasted name stands for when it is not a person's id. */
+export const AS_NEW = "new"
+export const LEFT_OUT = "skip"
+export const NO_CHAIR = "none"
+
+/** Who comes: the members of a body, picked people and pasted names, in this order. */
+const whoFields = z.object({
+  bodyId: someId,
+  personIds: z.array(idInput).max(MOST_PEOPLE).default([]),
+  names: z.string().max(30_000).default(""),
+  /** By pasted name: the id of the person who is meant, AS_NEW or LEFT_OUT. */
+  answers: z.record(personKey, z.string().max(64)).default({}),
+  /** Members and pasted people who were taken off the list. */
+  without: z.array(personKey).max(MOST_PEOPLE).default([]),
+  parts: z.record(personKey, z.enum(PARTS_TAKEN)).default({}),
+  /** True: people are seated in the order of the list, whatever rank the directory gives them. */
+  asListed: z.boolean().default(false),
+})
+export type WhoFields = z.output<typeof whoFields>
+
+/** The form 开一个会. Times are in the office's zone. */
+const meetingForm = whoFields.extend({
+  title: z.string().trim().min(1).max(120),
+  day: calendarDay,
+  from: clockTime,
+  to: clockTime,
+  /** "" = it ends on the same day. */
+  endDay: z.union([z.literal(""), calendarDay]).default(""),
+  roomId: idInput,
+  /** False: the body's members only come to it, and it is not one of the body's own meetings. */
+  inSeries: z.boolean().default(true),
+  /** "" = the first of the list. */
+  chair: personKey.default(""),
+  /** One item in each line. */
+  agenda: z.string().max(10_000).default(""),
+  note: z.string().trim().max(2000).default(""),
+  contactName: z.string().trim().max(50).default(""),
+  contactPhone: z.string().trim().max(30).default(""),
+  /** The account that owns each key task; "" = whoever sends the form. */
+  owners: z.object({ NOTICE: someId, MATERIALS: someId, NAME_CARDS: someId }).prefault({}),
+})
+export type MeetingForm = z.output<typeof meetingForm>
+
+/** The form while it is being filled in. */
+export const typedForm = meetingForm.extend({
+  title: z.string().max(120),
+  day: z.string().max(20),
+  from: z.string().max(20),
+  to: z.string().max(20),
+  endDay: z.string().max(20),
+  roomId: someId,
+})
+
+/** `after`: the meeting whose customs are kept. `bookingId`: the booking whose place it takes. */
+export const holdAsk = meetingForm.extend({ after: someId, bookingId: someId })
+export type HoldAsk = z.output<typeof holdAsk>
+
+export const meetingAsk = z.object({ meetingId: idInput })
+const seen = { ...meetingAsk.shape, revision: z.int32() }
+export const correctAsk = meetingForm.extend(seen)
+export type CorrectAsk = z.output<typeof correctAsk>
+export const callOffAsk = z.object(seen)
+export const bookingAsk = z.object({ bookingId: idInput })
+export const checkerAsk = z.object({ checkerId: someId })
+
+/** `meetingId`, `bookingId`: what the form changes or replaces, which is not in its own way. */
+export const previewAsk = whoFields.extend({
+  ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true }).shape,
+  meetingId: someId,
+  bookingId: someId,
+})
+export type PreviewAsk = z.output<typeof previewAsk>
+
+export const addRoomAsk = roomLayout.extend({ name: roomInput.shape.name, venue: z.string().trim().min(1).max(60) })
+export type AddRoomAsk = z.output<typeof addRoomAsk>

@@ -1,0 +1,35 @@
+import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
+import type { PartTaken } from "."
+
+/** One person of a pasted list. `key` stays the same while other lines are typed. */
+export type PastedName = {
+  key: string
+  name: string
+  unit: string
+  post: string
+  phone: string
+  email: string
+  /** A remark in brackets that may tell namesakes apart. */
+  remark: string
+  part: PartTaken
+  /** Why it is asked about even if the directory has exactly one person of this name. */
+  doubt: "unreadable" | "away" | "repeated" | "group" | null
+}
+
+/** A pasted name that the user has to decide on. `answer` is "" until they have. */
+export type NameQuestion = {
+  key: string
+  name: string
+  reason: NonNullable<PastedName["doubt"]> | "unknown" | "several" | "differs"
+  candidates: DirectoryPerson[]
+  mayBeNew: boolean
+  answer: string
+}
+
+/** Somebody who comes. `personId` is null until a pasted name has been entered as a new person. */
+export type Invitee = Pick<PastedName, "key" | "name" | "unit" | "post" | "phone" | "email" | "part"> & {
+  personId: string | null
+}
+
+/** `people` in the order of rank. `unread`: pasted lines that name nobody, such as a heading. */
+export type Invited = { people: Invitee[]; questions: NameQuestion[]; unread: string[] }

@@ -1,0 +1,124 @@
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { admit } from "@/lib/core/events/store/admit"
+import { lockDraft } from "@/lib/core/events/store/draft"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import type { Tx } from "@/lib/platform/db"
+import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { checkLocked, returnVersion } from "@/lib/workflows/publishing/store/check"
+import { writeProposal } from "@/lib/workflows/publishing/store/propose"
+import { publish } from "@/lib/workflows/publishing/store/publish"
+import { checkerFor, checkerOfEvent, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
+import { differsFrom } from "../rules/unsent"
+import { finishNoticeTask } from "./key-tasks"
+
+/** `people`: how many were told. `checkerName`: whom it went to first; "" = nobody. */
+export type Announced = { people: number; checkerName: string }
+export const NOBODY_TOLD: Announced = { people: 0, checkerName: "" }
+
+/** Locks a small meeting for those who run it. */
+export async function openMeeting(tx: Tx, actor: UserActor, meetingId: string): Promise<Outcome<SmallMeeting>> {
+  const seen = await smallMeetingFor(actor, meetingId, tx)
+  if (!seen) return refuse({ code: "no_such_meeting" })
+  const locked = await lockDraft(tx, actor, seen.event.id, "run")
+  if (!locked.ok) return locked
+  // It may have changed while waiting for the lock.
+  const small = await smallMeetingFor(actor, meetingId, tx)
+  return small ? accept(small) : refuse({ code: "no_such_meeting" })
+}
+
+const withdrawProposals = (tx: Tx, eventId: string): Promise<unknown> =>
+  tx.planVersion.updateMany({
+    where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
+    data: { status: "WITHDRAWN" },
+  })
+
+/**
+ * Publishes a locked meeting as it stands, which tells whom it concerns, or hands that to the checker. Does nothing when it has been
+ * done. Writes nothing before it refuses.
+ */
+export async function announce(
+  tx: Tx,
+  actor: UserActor,
+  { event, meeting, bodyId }: SmallMeeting,
+  now: Date,
+): Promise<Outcome<Announced>> {
+  const snapshot = await draftPlan(tx, event)
+  const last = await latestPublished(tx, event.id)
+  if (last ? !differsFrom(last.snapshot, snapshot) : meeting.cancelledAt) {
+    await withdrawProposals(tx, event.id)
+    return accept(NOBODY_TOLD)
+  }
+  if (!last && snapshot.meetings[0]?.attend.length === 0) return refuse({ code: "nobody_invited" })
+  const obstacle = await roomObstacle(tx, meeting)
+  if (obstacle) return refuse({ code: "room_not_secured" })
+  const checker = await checkerFor(tx, bodyId, actor.id)
+  if (checker === "missing") return refuse({ code: "checker_missing" })
+  const waiting = await tx.planVersion.findFirst({
+    where: { eventId: event.id, status: "PROPOSED" },
+    select: { id: true },
+  })
+  const proposed = waiting && (await frozenPlan(tx, event.id, waiting.id))
+  if (checker) await admit(tx, actor, event.id, [checker.id])
+  if (checker && proposed && !differsFrom(proposed, snapshot)) return accept({ people: 0, checkerName: checker.name })
+  const lateChangeIds = await unpublishedChanges(tx, event.id)
+  const proposal = { snapshot, note: "", draftRevision: event.draftRevision, lateChangeIds }
+  const { versionId } = await writeProposal(tx, actor, event, proposal, now)
+  if (checker) return accept({ people: 0, checkerName: checker.name })
+  const { affected } = await publish(tx, actor, event, versionId, now, null)
+  await finishNoticeTask(tx, actor, event.id, now)
+  return accept({ people: affected, checkerName: "" })
+}
+
+/** What a late change has proposed for a small meeting goes out at once, or to the checker where there is one. Large events are left alone. */
+export async function passProposal(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  versionId: string,
+  now: Date,
+): Promise<void> {
+  if (!isSmallMeeting(event)) return
+  const checker = await checkerOfEvent(tx, event.id, actorId(actor))
+  if (checker === null) await publish(tx, actor, event, versionId, now, null)
+  else if (checker !== "missing") await admit(tx, actor, event.id, [checker.id])
+}
+
+/** 发送通知: sends the notice of a small meeting, or what has changed since. Where a second person checks, it goes to them. */
+export const sendMeetingNotice = (
+  actor: UserActor,
+  { meetingId }: { meetingId: string },
+  now: Date,
+): Promise<Outcome<Announced>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
+    const opened = await openMeeting(tx, actor, meetingId)
+    if (!opened.ok) return opened
+    const { endsAt } = opened.value.meeting
+    return endsAt && endsAt <= now ? refuse({ code: "meeting_is_over" }) : announce(tx, actor, opened.value, now)
+  })
+
+/** 审核通过并发送: the second person sends the notice as it was proposed. */
+export const approveMeetingNotice = (
+  actor: UserActor,
+  { versionId }: { versionId: string },
+  now: Date,
+): Promise<Outcome<Announced>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
+    const checked = await checkLocked(tx, actor, versionId, now)
+    if (!checked.ok) return checked.refusal.code === "already_published" ? accept(NOBODY_TOLD) : checked
+    const { event } = checked.value
+    if (!isSmallMeeting(event)) return refuse({ code: "no_such_meeting" })
+    const { affected } = await publish(tx, actor, event, versionId, now, null)
+    await finishNoticeTask(tx, actor, event.id, now)
+    return accept({ people: affected, checkerName: "" })
+  })
+
+/** 退回: the second person hands the notice back with a reason. */
+export const returnMeetingNotice = (
+  actor: UserActor,
+  { versionId, reason }: { versionId: string; reason: string },
+  now: Date,
+) => returnVersion(actor, versionId, reason, now)

@@ -1,0 +1,87 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { groupedPeople } from "@/lib/core/people/queries/participants"
+import type { Tx } from "@/lib/platform/db"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { hasGoneOut } from "../queries/meeting"
+import type { CorrectAsk } from "../schema"
+import { type Announced, announce, NOBODY_TOLD, openMeeting } from "./announce"
+import { eventColumns, numberFor, settledPeople } from "./read-form"
+import { writeMeeting } from "./write-meeting"
+import { takesPart } from "./write-people"
+
+const CONTACT = ["contactName", "contactPhone"] as const
+
+/**
+ * Passes a change on to those who have had the notice, or to the checker who has it. Where it cannot go out yet, as when the new
+ * room waits for approval, the change is kept and the meeting's page says that people have not been told.
+ */
+async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): Promise<Outcome<Announced>> {
+  const opened = await openMeeting(tx, actor, meetingId)
+  if (!opened.ok) return opened
+  const { event, meeting } = opened.value
+  const isOut = await hasGoneOut(event.id, tx)
+  if (!isOut || (meeting.endsAt && meeting.endsAt <= now)) return accept(NOBODY_TOLD)
+  const announced = await announce(tx, actor, opened.value, now)
+  return announced.ok ? announced : accept(NOBODY_TOLD)
+}
+
+/** 更正: saves the form of a small meeting again. Seats are given anew only when people, chair or room have changed. */
+export const correctMeeting = (actor: UserActor, ask: CorrectAsk, now: Date): Promise<Outcome<Announced>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
+    const opened = await openMeeting(tx, actor, ask.meetingId)
+    if (!opened.ok) return opened
+    const { event, meeting: before, bodyId } = opened.value
+    if (before.cancelledAt) return refuse({ code: "meeting_called_off" })
+    keepNoSteps(tx)
+    const eventId = event.id
+    const listed = await groupedPeople(eventId, tx)
+    // Whoever has joined since the form was opened stays: only `without` takes people off.
+    const personIds = [...new Set([...ask.personIds, ...listed.filter(takesPart).map(({ personId }) => personId)])]
+    const people = await settledPeople(
+      tx,
+      actor,
+      { ...ask, personIds },
+      { alsoIds: listed.map(({ personId }) => personId) },
+    )
+    if (!people.ok) return people
+    const number = await numberFor(tx, bodyId, ask, eventId)
+    if (!number.ok) return number
+    const contact = { before: pick(event.settings, CONTACT), after: pick(ask, CONTACT) }
+    const subject = { kind: "event", id: eventId, title: ask.title }
+    if (!isSame(contact.before, contact.after))
+      await writeAudit(tx, actor, { eventId, action: "event.settings", subject, ...contact })
+    const settings = { ...event.settings, ...contact.after }
+    await tx.event.update({ where: { id: eventId }, data: { ...eventColumns(ask), settings, number: number.value } })
+    const seen = { ...before, revision: ask.revision }
+    const written = await writeMeeting(tx, actor, {
+      eventId,
+      zone: event.zone,
+      form: ask,
+      people: people.value,
+      kind: before.kind,
+      before: seen,
+      now,
+    })
+    return written.ok ? passOn(tx, actor, before.id, now) : written
+  })
+
+/** 取消: calls a small meeting off, frees its room and its number, and tells those who have had the notice. */
+export const callOffMeeting = (
+  actor: UserActor,
+  { meetingId, revision }: { meetingId: string; revision: number },
+  now: Date,
+): Promise<Outcome<Announced>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
+    const opened = await openMeeting(tx, actor, meetingId)
+    if (!opened.ok) return opened
+    if (opened.value.meeting.cancelledAt) return accept(NOBODY_TOLD)
+    keepNoSteps(tx)
+    const cancelled = await cancelMeeting(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
+    return cancelled.ok ? passOn(tx, actor, meetingId, now) : cancelled
+  })

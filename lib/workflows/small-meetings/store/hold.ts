@@ -1,0 +1,150 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { handOverBooking } from "@/lib/schedule/bookings/store/hand-over"
+import { bodyFor } from "@/lib/core/directory/queries/bodies"
+import { withBodyRules } from "@/lib/core/directory/rules/event-settings"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { enlistBody } from "@/lib/core/directory/store/enlist"
+import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
+import { admit } from "@/lib/core/events/store/admit"
+import type { UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { instantOf } from "@/lib/kernel/zoned"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { clock } from "@/lib/platform/clock"
+import type { Tx } from "@/lib/platform/db"
+import { readInput } from "@/lib/platform/input"
+import { wordsFor } from "@/lib/platform/messages"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { mayHoldMeetings } from "../policy"
+import { checkerFor, smallMeetingFor } from "../queries/meeting"
+import { startOfBooking } from "../queries/start"
+import { type HoldAsk, holdAsk } from "../schema"
+import { eventColumns, numberFor, settledPeople } from "./read-form"
+import { writeMeeting } from "./write-meeting"
+
+export type HeldMeeting = { meetingId: string; eventId: string }
+
+/** The same form that arrives again within this time was sent twice (milliseconds). */
+const SENT_TWICE = 60_000
+const KIND_OF_BODY: Partial<Record<BodyHead["kind"], string>> = {
+  standing: "STANDING_COMMITTEE",
+  committee: "COMMITTEE",
+}
+
+/**
+ * Nobody names a backup for the tasks of a small meeting, whoever was taken off it stays on its list to be told, and only the standing
+ * committee has to be called a week ahead.
+ */
+const QUIET = { task_without_backup: "hidden", in_no_meeting: "hidden" }
+const QUIET_AT_SHORT_NOTICE = { ...QUIET, notice_late: "hidden" }
+
+/** The meeting that the actor has just made of the same form. One user's forms take turns, so that a double click finds it. */
+async function justMade(
+  tx: Tx,
+  actor: UserActor,
+  { title, roomId, day, from }: HoldAsk,
+  zone: string,
+): Promise<HeldMeeting | null> {
+  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`hold meeting ${actor.id}`}, 0))`
+  const createdAt = { gt: new Date(clock.now().getTime() - SENT_TWICE) }
+  const event = { kind: "meeting", createdAt, members: { some: { userId: actor.id } } }
+  const twin = await tx.meeting.findFirst({
+    where: { title, roomId, startsAt: instantOf(day, from, zone), cancelledAt: null, event },
+  })
+  return twin && { meetingId: twin.id, eventId: twin.eventId }
+}
+
+/** The customs of the meeting before, under those of the body. Lists and rows follow the order of the form, which is the rank. */
+function settingsFor(
+  ask: HoldAsk,
+  earlier: EventSettings | undefined,
+  body: BodyHead | null,
+  isChecked: boolean,
+): EventSettings {
+  const base =
+    earlier ?? eventSettings.parse({ meals: [], severities: body?.kind === "standing" ? QUIET : QUIET_AT_SHORT_NOTICE })
+  const customs = body ? withBodyRules({ ...base, ...body.settings.customs }, body) : base
+  const { contactName, contactPhone } = ask
+  return {
+    ...customs,
+    contactName,
+    contactPhone,
+    strokeRule: "published",
+    sortAs: {},
+    leaveNeedsSecondPerson: isChecked,
+  }
+}
+
+/**
+ * 开一个会: makes a small meeting in one transaction, with its people, room, seats and key tasks. Nobody is told until
+ * `sendMeetingNotice`. It is seen by whoever made it, the owners of its tasks, and those who keep its body. `holdAsk.parse` fills in
+ * what a caller leaves out.
+ */
+export const holdMeeting = (actor: UserActor, ask: HoldAsk, now: Date): Promise<Outcome<HeldMeeting>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<HeldMeeting>> => {
+    if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
+    const { zone } = await officeSettingsOf(tx)
+    const twin = await justMade(tx, actor, ask, zone)
+    if (twin) return accept(twin)
+    keepNoSteps(tx)
+    const earlier = ask.after === "" ? null : await smallMeetingFor(actor, ask.after, tx)
+    if (ask.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })
+    const note = wordsFor(DEFAULT_LOCALE, "smallMeetings")("booking.became")
+    const booked = ask.bookingId === "" ? accept(undefined) : await handOverBooking(tx, actor, { ...ask, note }, now)
+    if (!booked.ok) return booked
+    const booking = booked.value
+    if (booking?.confidential) return refuse({ code: "booking_is_confidential" })
+    const people = await settledPeople(tx, actor, ask, { mayBeEmpty: ask.bookingId !== "" })
+    if (!people.ok) return people
+    const body = ask.bodyId === "" || !ask.inSeries ? null : await bodyFor(actor, ask.bodyId, tx)
+    const bodyId = body?.id ?? null
+    const number = await numberFor(tx, bodyId, ask)
+    if (!number.ok) return number
+    const settings = settingsFor(ask, earlier?.event.settings, body, (await checkerFor(tx, bodyId, actor.id)) !== null)
+    const columns = eventColumns(ask)
+    const { id: eventId } = await tx.event.create({
+      data: { ...columns, zone, settings, kind: "meeting", bodyId, number: number.value, createdAt: clock.now() },
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "event.create",
+      subject: { kind: "event", id: eventId, title: ask.title },
+      after: columns,
+    })
+    const keepers = bodyId ? await tx.bodyKeeper.findMany({ where: { bodyId } }) : []
+    await admit(tx, actor, eventId, [
+      actor.id,
+      ...(booking ? [booking.bookedById] : []),
+      ...keepers.map(({ userId }) => userId),
+    ])
+    const members = ask.bodyId ? await enlistBody(tx, actor, { eventId, bodyId: ask.bodyId }) : accept(null)
+    if (!members.ok) return members
+    const kind = (body && KIND_OF_BODY[body.kind]) ?? "OTHER"
+    const written = await writeMeeting(tx, actor, {
+      eventId,
+      zone,
+      form: ask,
+      people: people.value,
+      kind,
+      booking,
+      after: ask.after,
+      now,
+    })
+    return written.ok ? accept({ meetingId: written.value, eventId }) : written
+  })
+
+/** Turns a room booking into a small meeting with its title, time, room and people. */
+export async function holdBookedMeeting(
+  actor: UserActor,
+  { bookingId }: { bookingId: string },
+  now: Date,
+): Promise<Outcome<HeldMeeting>> {
+  if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
+  // A second click finds the booking ended, and gets the meeting that the first has made.
+  const start = await startOfBooking(actor, bookingId, { anyStatus: true })
+  if (!start) return refuse({ code: "no_such_booking" })
+  const ask = readInput(holdAsk, { ...start.form, bookingId })
+  return ask.ok ? holdMeeting(actor, ask.value, now) : ask
+}

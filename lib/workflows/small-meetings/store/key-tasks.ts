@@ -1,0 +1,80 @@
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { admit } from "@/lib/core/events/store/admit"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { LEAD_MINUTES } from "@/lib/session/tasks/rules/key-tasks"
+import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
+import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
+import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
+import { possibleOwners } from "../queries/start"
+import type { MeetingForm } from "../schema"
+import { enterPerson } from "./write-people"
+
+/** The place of an account on the meeting's list. An account that belongs to nobody of the directory gets a person of its name. */
+async function placeOfOwner(tx: Tx, actor: UserActor, eventId: string, userId: string): Promise<Outcome<string>> {
+  const user = (await possibleOwners(actor, tx)).find(({ id }) => id === userId)
+  if (!user) return refuse({ code: "owner_unavailable" })
+  await admit(tx, actor, eventId, [userId])
+  const { personId, displayName: name } = user
+  const [listed, namesake] = await tx.participation.findMany({
+    where: { eventId, ...(personId ? { personId } : { person: { name } }) },
+  })
+  if (listed && !namesake) return accept(listed.id)
+  if (personId) {
+    const enlisted = await enlistPersons(tx, actor, { eventId, people: [{ personId, category: "STAFF" }] })
+    if (!enlisted.ok) return enlisted
+    return accept((await tx.participation.findFirstOrThrow({ where: { eventId, personId } })).id)
+  }
+  const entered = await enterPerson(tx, actor, eventId, { name, category: "STAFF" })
+  if (!entered.ok) return entered
+  const place = await tx.participation.findUniqueOrThrow({ where: { id: entered.value } })
+  await tx.user.update({ where: { id: userId }, data: { personId: place.personId } })
+  return entered
+}
+
+type Planned = { eventId: string; meetingId: string; from: number; owners: MeetingForm["owners"]; now: Date }
+
+/**
+ * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, but never before
+ * half of the time that is left has passed.
+ */
+export async function writeKeyTasks(
+  tx: Tx,
+  actor: UserActor,
+  { eventId, meetingId, from, owners, now }: Planned,
+): Promise<Outcome<unknown>> {
+  const open = await openTasks(tx, actor, eventId)
+  if (!open.ok) return open
+  const t = wordsFor(DEFAULT_LOCALE, "tasks")
+  const put: TaskRecord[] = []
+  for (const kind of KEY_TASK_KINDS) {
+    const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
+    if (known && owners[kind] === "") continue
+    const userId = owners[kind] || actor.id
+    const place = await placeOfOwner(tx, actor, eventId, userId)
+    if (!place.ok) return place
+    const leadMinutes = Math.max(0, Math.min(LEAD_MINUTES[kind], Math.floor((from - toMinutes(now)) / 20) * 10))
+    const dueAt = fromMinutes(from - leadMinutes).toISOString()
+    const fresh = { ...blankTask(newId(), kind), meetingId, title: t(`kinds.${kind}`), priority: 1, leadMinutes, dueAt }
+    const task = changedTask(known ?? fresh, { ownerId: place.value }, now)
+    put.push(
+      userId === actor.id && task.status === "OPEN"
+        ? { ...task, status: "ACCEPTED", acceptedAt: now.toISOString() }
+        : task,
+    )
+  }
+  return writeTasks(open.value, actor, "task.assign", { put })
+}
+
+/** The notice has gone out, and with it its task is done. The caller has locked the event and checked the right to send. */
+export async function finishNoticeTask(tx: Tx, actor: UserActor, eventId: string, now: Date): Promise<void> {
+  await tx.task.updateMany({
+    where: { eventId, kind: "NOTICE", status: { not: "DONE" } },
+    data: { status: "DONE", doneAt: now, doneBy: actor.name, revision: { increment: 1 } },
+  })
+}

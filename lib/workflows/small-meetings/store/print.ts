@@ -1,0 +1,28 @@
+import { documentAsk } from "@/lib/session/documents/schema"
+import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { smallMeetingFor } from "../queries/meeting"
+
+/** Up to so many people the chart is on A4 like the rest, so that the file goes through one printer in one run. */
+const MOST_ON_A4 = 80
+
+/** 全部印制: seat chart, name cards and sign-in sheet of a small meeting as it stands, in one PDF. */
+export async function printMeetingPapers(
+  actor: UserActor,
+  meetingId: string,
+  when: { now: Date; locale: Locale },
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const small = await smallMeetingFor(actor, meetingId)
+  if (!small) return refuse({ code: "nothing_to_print" })
+  const size = (await db().seatAssignment.count({ where: { plan: { meetingId } } })) <= MOST_ON_A4 ? "a4" : "a3"
+  const asks = ["seat-chart", "name-cards", "sign-in"].map((kind) =>
+    documentAsk.parse({ kind, meeting: meetingId, version: "draft", size }),
+  )
+  const title = (): string => wordsFor(when.locale, "smallMeetings")("page.papersFile", { title: small.meeting.title })
+  const together = { subjectId: meetingId, version: "draft", people: [], asks, title } as const
+  return printTogether(actor, small.event.id, together, when)
+}

@@ -1,0 +1,37 @@
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { seatingSettings } from "@/lib/seating/schema"
+import { arrangeSeats } from "@/lib/seating/store/arrange"
+import { writePlan } from "@/lib/seating/store/plan"
+import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
+
+/** In rows, too, people sit by rank: from the front, and from the middle outwards. */
+const BY_RANK = seatingSettings.parse({
+  deputyLayout: "rows",
+  insideOrder: "centreLeft",
+  zoneOrder: "centreLeft",
+  gapRows: 0,
+})
+
+/** `after`: the meeting whose way of seating a new plan keeps. */
+type Seated = { eventId: string; meetingId: string; roomId: string; after?: string }
+
+/** Seats everybody by rank, in the room's own hall. Seats that were locked by hand stay, unless the room is another. */
+export async function seatByRank(
+  tx: Tx,
+  actor: UserActor,
+  { eventId, meetingId, roomId, after }: Seated,
+): Promise<Outcome<unknown>> {
+  const own = await tx.seatingPlan.findUnique({ where: { meetingId }, include: { hall: { select: { roomId: true } } } })
+  const model = own ?? (after ? await tx.seatingPlan.findUnique({ where: { meetingId: after } }) : null)
+  const settings = model ? seatingSettings.parse(model.settings) : BY_RANK
+  const arrange = (planId: string): Promise<Outcome<unknown>> => arrangeSeats(tx, actor, { eventId, planId, settings })
+  if (own?.hall.roomId === roomId) return arrange(own.id)
+  if (own) {
+    await tx.seatingPlan.delete({ where: { id: own.id } })
+    await forgetSteps(tx, eventId, own.id)
+  }
+  const made = await writePlan(tx, actor, { eventId, meetingId })
+  return made.ok ? arrange(made.value.planId) : made
+}

@@ -1,0 +1,46 @@
+import type { z } from "zod"
+import { openOffers } from "@/lib/core/directory/queries/offers"
+import type { settleOffersAsk } from "@/lib/core/directory/schema/asks"
+import { settleOffers } from "@/lib/core/directory/store/offers"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { db } from "@/lib/platform/db"
+import { smallMeetingFor } from "../queries/meeting"
+import { formOfMeeting } from "../queries/start"
+import { correctMeeting } from "./correct"
+
+/**
+ * Takes the accepted changes of membership into an event. A small meeting takes them as a correction, so that its seats follow and
+ * both the old and the new member are told. Refusals: as `settleOffers` and `correctMeeting`.
+ */
+export async function takeOffers(
+  actor: UserActor,
+  ask: z.output<typeof settleOffersAsk>,
+  now: Date,
+): Promise<Outcome<{ taken: number }>> {
+  const row = await db().meeting.findFirst({ where: { eventId: ask.eventId, cancelledAt: null }, select: { id: true } })
+  const small = row && (await smallMeetingFor(actor, row.id))
+  if (!small || ask.accepted.length === 0) return settleOffers(actor, ask)
+  const form = await formOfMeeting(actor, small)
+  return ledgerTransaction(async (tx): Promise<Outcome<{ taken: number }>> => {
+    const taken = (await openOffers(tx, actor, small.event)).filter(({ key }) => ask.accepted.includes(key))
+    const settled = await settleOffers(actor, { ...ask, accepted: [] })
+    if (!settled.ok) return settled
+    const those = (wanted: string): string[] =>
+      taken.filter(({ kind }) => kind === wanted).map(({ member }) => member.personId)
+    const joining = those("join")
+    const corrected = await correctMeeting(
+      actor,
+      {
+        ...form,
+        meetingId: small.meeting.id,
+        revision: small.meeting.revision,
+        personIds: [...form.personIds, ...joining],
+        without: [...form.without.filter((id) => !joining.includes(id)), ...those("leave")],
+      },
+      now,
+    )
+    return corrected.ok ? accept({ taken: taken.length }) : corrected
+  })
+}

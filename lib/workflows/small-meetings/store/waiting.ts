@@ -1,0 +1,73 @@
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+
+/** Notices of small meetings that wait for the reader: to be checked, to be sent again, or to be passed on by telephone. */
+export const waiting: Waiting = async ({ actor, now, locale, events }) => {
+  const versions = await db().planVersion.findMany({
+    where: {
+      eventId: { in: [...events.keys()] },
+      event: { kind: "meeting", meetings: { some: { endsAt: { gt: now } } } },
+    },
+    orderBy: { id: "desc" },
+    omit: { snapshot: true },
+    include: {
+      event: { select: { meetings: { select: { id: true, title: true, startsAt: true, cancelledAt: true } } } },
+    },
+  })
+  const t = wordsFor(locale, "smallMeetings")
+  const newest = versions.filter((version) => versions.find(({ eventId }) => eventId === version.eventId) === version)
+  const sent = newest.filter(({ status, authorId }) => status === "PUBLISHED" && authorId === actor.id)
+  const unreached = await unreachedCounts(sent.map(({ eventId }) => eventId))
+  return newest.flatMap((version): WaitingItem[] => {
+    const event = events.get(version.eventId)
+    const [meeting] = version.event.meetings
+    if (!event || !meeting?.startsAt) return []
+    const { title, startsAt } = meeting
+    const item = {
+      id: version.id,
+      due: event.due < startsAt ? event.due : now,
+      href: `/meetings/${meeting.id}`,
+      marks: "meetings",
+    }
+    if (
+      version.status === "PROPOSED" &&
+      mayCheckVersion(actor, event.membership, authorsOf(version)) &&
+      event.membership
+    ) {
+      const detail = t("waiting.checkDetail", {
+        name: version.authorName,
+        when: dayAndTime(startsAt, event.zone, locale),
+      })
+      const words = {
+        kind: t("waiting.checkKind"),
+        sentence: t("waiting.check", { title }),
+        detail,
+        button: t("waiting.checkKind"),
+      }
+      return [{ ...item, ...words, code: "meeting_notice_to_check" }]
+    }
+    const count = unreached.get(event.id)
+    if (count && !meeting.cancelledAt) {
+      const words = {
+        kind: t("notice.title"),
+        sentence: t("waiting.unreached", { title, count }),
+        button: t("waiting.open"),
+      }
+      return [{ ...item, ...words, detail: dayAndTime(startsAt, event.zone, locale), code: "meeting_notice_unreached" }]
+    }
+    if (version.status !== "RETURNED" || version.authorId !== actor.id || !mayRunEvent(actor, event.membership))
+      return []
+    const detail = t("notice.returned", { by: version.checkerName ?? "", reason: version.returnReason ?? "" })
+    const words = {
+      kind: t("notice.title"),
+      sentence: t("waiting.returned", { title }),
+      detail,
+      button: t("waiting.open"),
+    }
+    return [{ ...item, ...words, code: "meeting_notice_returned" }]
+  })
+}

@@ -1,0 +1,164 @@
+import { mayDecide } from "@/lib/schedule/bookings/policy"
+import { roomFacts } from "@/lib/schedule/bookings/queries/room-facts"
+import { checkBookable } from "@/lib/schedule/bookings/rules/check-slot"
+import { grantRoom, requestRoom } from "@/lib/schedule/bookings/store/confirmations"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import type { Booking, Meeting } from "@/lib/generated/prisma/client"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
+import { createMeetingAsk } from "@/lib/core/meetings/schema"
+import { setAgenda } from "@/lib/core/meetings/store/agenda"
+import { createMeeting } from "@/lib/core/meetings/store/create"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Tx } from "@/lib/platform/db"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
+import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
+import { agendaItems } from "../rules/agenda"
+import { type MeetingForm, NO_CHAIR } from "../schema"
+import type { Invitee } from "../schema/people"
+import { writeKeyTasks } from "./key-tasks"
+import { seatByRank } from "./seat-by-rank"
+import { writePeople } from "./write-people"
+
+export type MeetingToWrite = {
+  eventId: string
+  zone: string
+  form: MeetingForm
+  people: readonly Invitee[]
+  kind: string
+  /** The meeting that is corrected. */
+  before?: Meeting
+  /** The booking whose place it takes. */
+  booking?: Booking
+  /** The meeting whose way of seating is kept. */
+  after?: string
+  now: Date
+}
+
+const hasSlot = (row: Meeting | Booking | undefined, roomId: string, { from, to }: Interval): boolean =>
+  row?.roomId === roomId &&
+  Number(row.startsAt) === Number(fromMinutes(from)) &&
+  Number(row.endsAt) === Number(fromMinutes(to))
+
+/** The time of the form, if the room may be had then. A time that the meeting or its booking has already is not judged again. */
+async function checkedSlot(
+  tx: Tx,
+  actor: UserActor,
+  { form, zone, before, booking, now }: MeetingToWrite,
+): Promise<Outcome<Interval>> {
+  const typed = slotOf(form, zone)
+  if (!typed.ok) return typed
+  if (typed.value.from === null || typed.value.to === null) return refuse({ code: "bad_time" })
+  const slot = { from: typed.value.from, to: typed.value.to }
+  const room = (await roomFacts([form.roomId], tx)).get(form.roomId)
+  if (!room) return refuse({ code: "no_such_room" })
+  if (hasSlot(before ?? booking, room.id, slot)) return accept(slot)
+  const { ownDays, bookAhead } = await officeSettingsOf(tx)
+  // A meeting that has begun may still end later than was planned.
+  const minute = Math.min(toMinutes(now), before?.startsAt ? toMinutes(before.startsAt) : Infinity)
+  return checkBookable(slot, { room, zone, ownDays, bookAhead, now: minute, chief: mayDecide(actor, room.keeperId) })
+}
+
+/** The fields of the meeting. Its scope is whole categories, so that whoever joins the list later is expected too. */
+async function meetingFields(
+  tx: Tx,
+  { eventId, form, people, kind, before, booking }: MeetingToWrite,
+  ids: Map<string, string>,
+) {
+  const chair = form.chair === NO_CHAIR ? undefined : (people.find(({ key }) => key === form.chair) ?? people[0])
+  const chairId = chair && ids.get(chair.key)
+  const scopeText = "全体与会人员"
+  const isNamedOnce =
+    chair && (await tx.participation.count({ where: { eventId, person: { name: chair.name } } })) === 1
+  const others = before
+    ? await tx.meetingScope.findMany({
+        where: { meetingId: before.id, kind: "PERSON", role: { notIn: ["CHAIR", "ATTEND"] } },
+      })
+    : []
+  const { title, day, from, to, endDay, roomId, note } = form
+  const { code = "", dress = "" } = before ?? {}
+  const { layout = "", equipment = [] } = before ?? booking ?? {}
+  const kept = { code, dress, equipment, layout: (before ?? booking)?.roomId === roomId ? layout : "" }
+  const named = [...(chairId ? [{ role: "CHAIR", participationId: chairId }] : []), ...others]
+  const chairText = isNamedOnce ? chair.name : ""
+  return createMeetingAsk.parse({
+    ...kept,
+    eventId,
+    title,
+    kind,
+    day,
+    from,
+    to,
+    endDay,
+    roomId,
+    note,
+    scopeText,
+    chairText,
+    people: named,
+  })
+}
+
+/** Items that stay keep their minutes and speakers. */
+async function writeAgenda(
+  tx: Tx,
+  actor: UserActor,
+  eventId: string,
+  meetingId: string,
+  text: string,
+): Promise<Outcome<unknown>> {
+  const titles = agendaItems(text)
+  if (!titles.ok) return titles
+  const known = await tx.agendaItem.findMany({ where: { meetingId }, orderBy: { position: "asc" } })
+  if (known.map(({ title }) => title).join("\n") === titles.value.join("\n")) return accept(null)
+  const items = titles.value.map((title, index) => {
+    const inPlace = known.length === titles.value.length ? known[index] : undefined
+    const { minutes = null, speaker = "" } = known.find((item) => item.title === title) ?? inPlace ?? {}
+    return { title, minutes, speaker }
+  })
+  const { revision } = await tx.meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  return setAgenda(actor, { eventId, meetingId, revision, items })
+}
+
+/**
+ * Writes all that the form says into the event of a small meeting, in the caller's ledgerTransaction: people, the meeting with its
+ * room and agenda, seats and key tasks. Returns the id of the meeting.
+ */
+export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWrite): Promise<Outcome<string>> {
+  const { eventId, form, before, booking, now } = wanted
+  const slot = await checkedSlot(tx, actor, wanted)
+  if (!slot.ok) return slot
+  const room = (await plainRooms(tx)).find(({ id }) => id === form.roomId)
+  if (!room) return refuse({ code: "no_such_room" })
+  await drawUsualHall(tx, actor, room)
+  const chairOf = async () =>
+    (await tx.meetingScope.findFirst({ where: { meeting: { eventId }, role: "CHAIR" } }))?.participationId
+  const chairBefore = await chairOf()
+  const listed = await writePeople(tx, actor, eventId, wanted.people)
+  if (!listed.ok) return listed
+  const fields = await meetingFields(tx, wanted, listed.value.ids)
+  const saved = before
+    ? await changePlan(updateMeeting)(actor, { ...fields, meetingId: before.id, revision: before.revision })
+    : await changePlan(createMeeting)(actor, fields)
+  if (!saved.ok) return saved
+  const meetingId = before?.id ?? (await tx.meeting.findFirstOrThrow({ where: { eventId } })).id
+  const agenda = await writeAgenda(tx, actor, eventId, meetingId, form.agenda)
+  if (!agenda.ok) return agenda
+  if (room.needsApproval && !hasSlot(before, room.id, slot.value)) {
+    const wasGranted = booking?.status === "CONFIRMED" && hasSlot(booking, room.id, slot.value)
+    const own = { decidedById: actor.id, decidedByName: actor.name, decidedAt: now }
+    const { decidedById, decidedByName, decidedAt } = wasGranted ? booking : own
+    if (wasGranted || mayDecide(actor, room.keeperId ?? null))
+      await grantRoom(tx, actor, { eventId, meetingId }, { decidedById, decidedByName, decidedAt })
+    else await requestRoom(tx, actor, { eventId, meetingId }, now)
+  }
+  const seatsStay = before?.roomId === room.id && !listed.value.changed && chairBefore === (await chairOf())
+  const seated = seatsStay
+    ? accept(null)
+    : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after })
+  if (!seated.ok) return seated
+  const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners: form.owners, now })
+  return tasks.ok ? accept(meetingId) : tasks
+}

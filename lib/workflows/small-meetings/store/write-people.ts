@@ -1,0 +1,112 @@
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { type GroupedPerson, groupedPeople } from "@/lib/core/people/queries/participants"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import { addParticipant, patchPeople } from "@/lib/core/people/store/edit"
+import { removeParticipants } from "@/lib/core/people/store/remove"
+import type { Tx } from "@/lib/platform/db"
+import type { Invitee } from "../schema/people"
+
+/** Adds a person whom the directory does not have, and returns their participation id. */
+export async function enterPerson(
+  tx: Tx,
+  actor: UserActor,
+  eventId: string,
+  values: Partial<Pick<GroupedPerson, "name" | "unit" | "post" | "phone" | "email" | "category">>,
+): Promise<Outcome<string>> {
+  const { groupName: _, ...blank } = BLANK_PERSON
+  const added = await addParticipant(tx, actor, { ...blank, ...values, groupId: "", eventId })
+  return added.ok ? accept(added.value.id) : added
+}
+
+/** A pasted address completes a person who has none. One that the directory has stays. */
+async function addAddresses(tx: Tx, actor: UserActor, eventId: string, row: GroupedPerson, { phone, email }: Invitee) {
+  const patch = { ...(phone && !row.phone ? { phone } : {}), ...(email && !row.email ? { email } : {}) }
+  if (Object.keys(patch).length === 0 || (await keptElsewhere(tx, actor, eventId, [row.personId])).size > 0)
+    return accept(null)
+  return patchPeople(tx, actor, eventId, [row], patch)
+}
+
+/**
+ * Takes these people off the meeting. Whoever owns a task stays as staff. Whoever has had a notice stays on the list as an auditor,
+ * outside the meeting's scope: they are still to be told, and their link has to keep working.
+ */
+async function takeOff(
+  tx: Tx,
+  actor: UserActor,
+  eventId: string,
+  rows: readonly GroupedPerson[],
+): Promise<Outcome<unknown>> {
+  for (const row of rows) {
+    const works = (await tx.task.count({ where: { ownerId: row.id } })) > 0
+    const wasTold = (await tx.noticeRecipient.count({ where: { participationId: row.id } })) > 0
+    const done =
+      works || wasTold
+        ? await patchPeople(tx, actor, eventId, [row], { category: works ? "STAFF" : "AUDITOR", rank: null })
+        : await removeParticipants(tx, actor, { eventId, ids: [row.id] })
+    if (!done.ok) return done
+  }
+  return accept(null)
+}
+
+export const takesPart = ({ category, standsForId }: GroupedPerson): boolean =>
+  !standsForId && (category === "DEPUTY" || category === "OBSERVER" || category === "INVITED")
+
+/**
+ * Makes the event's list say what the form says, ranked in its order. Returns the participation id of each invitee's key, and
+ * whether anybody came, went or changed places.
+ */
+export async function writePeople(
+  tx: Tx,
+  actor: UserActor,
+  eventId: string,
+  people: readonly Invitee[],
+): Promise<Outcome<{ ids: Map<string, string>; changed: boolean }>> {
+  const before = await groupedPeople(eventId, tx)
+  const order = (rows: readonly GroupedPerson[]): string[] =>
+    rows
+      .filter(takesPart)
+      .sort((a, b) => (a.rank ?? Infinity) - (b.rank ?? Infinity) || a.listNumber - b.listNumber)
+      .map(({ id }) => id)
+  const ids = new Map(before.map(({ personId, id }) => [personId, id]))
+  const coming = people.flatMap(({ personId, part }) =>
+    personId && !ids.has(personId) ? [{ personId, category: part }] : [],
+  )
+  const enlisted = await enlistPersons(tx, actor, { eventId, people: coming })
+  if (!enlisted.ok) return enlisted
+  for (const [personId, id] of enlisted.value.ids) ids.set(personId, id)
+  for (const { key, name, unit, post, phone, email, part } of people.filter(({ personId }) => personId === null)) {
+    const entered = await enterPerson(tx, actor, eventId, { name, unit, post, phone, email, category: part })
+    if (!entered.ok) return entered
+    ids.set(key, entered.value)
+  }
+  const rows = new Map((await groupedPeople(eventId, tx)).map((row) => [row.id, row]))
+  const wanted = people.flatMap((person) => {
+    const row = rows.get(ids.get(person.key) ?? "")
+    return row ? [{ person, row }] : []
+  })
+  const wantedIds = wanted.map(({ row }) => row.id)
+  const gone = await takeOff(
+    tx,
+    actor,
+    eventId,
+    before.filter((row) => takesPart(row) && !wantedIds.includes(row.id)),
+  )
+  if (!gone.ok) return gone
+  for (const [index, { person, row }] of wanted.entries()) {
+    const category = row.category === "INVITED" && person.part === "OBSERVER" ? row.category : person.part
+    const patched = await patchPeople(tx, actor, eventId, [row], { category })
+    if (!patched.ok) return patched
+    // The seats that follow from this order are in the audit log.
+    const place = { rank: index + 1, listNumber: index + 1 }
+    await tx.participation.update({ where: { id: row.id }, data: place, select: { id: true } })
+    const completed = await addAddresses(tx, actor, eventId, row, person)
+    if (!completed.ok) return completed
+  }
+  return accept({
+    ids: new Map(wanted.map(({ person, row }) => [person.key, row.id])),
+    changed: String(order(before)) !== String(wantedIds),
+  })
+}

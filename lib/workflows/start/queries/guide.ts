@@ -1,0 +1,127 @@
+import { mayManageAccounts } from "@/lib/core/accounts/policy"
+import { bodiesOf, bodyOfEvent } from "@/lib/core/directory/queries/bodies"
+import { mayEditArea, mayReadFindings, mayRunEvent } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { CheckerChoice } from "@/lib/core/events/schema/checker"
+import type { WorkArea } from "@/lib/core/findings/schema/areas"
+import type { UserActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import { displayNames } from "@/lib/core/people/rules/display-names"
+import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
+import { db } from "@/lib/platform/db"
+import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
+import { situationsIn } from "@/lib/seating/queries/situation"
+import { type StaffChoice, staffChoices } from "@/lib/session/tasks/queries/staff"
+import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
+import { KEY_TASK_AREAS } from "@/lib/session/tasks/rules/task"
+import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
+import { type Delegation, delegationsOf, needsSeats, peopleToRank } from "../rules/gaps"
+
+/** What is known of an event in the making, and what is missing. */
+export type Guide = {
+  event: EventHead
+  people: { category: Category; count: number }[]
+  /** Meetings without a time are headings, or are not placed yet. */
+  meetings: { id: string; revision: number; timed: boolean; hasRoom: boolean }[]
+  rooms: { all: number; withHall: number }
+  delegations: Delegation[]
+  /** `missing`: on a rostrum without a rank. */
+  ranks: { given: number; missing: number }
+  /** The name of the event's body in the directory, or else of a congress of its term that is there already. */
+  body: { name: string; isOwn: boolean } | null
+  /** `open`: key tasks of the area that are missing or have no owner. */
+  areas: { area: WorkArea; ownerId: string; open: number }[]
+  staff: StaffChoice[]
+  /** Findings that block publishing, besides key tasks without an owner. */
+  blockers: JudgedFinding[]
+  /** `faulty`: its seats block publishing. */
+  seats: { meetingId: string; title: string; seated: number; expected: number; faulty: boolean }[]
+  checkers: { choices: CheckerChoice[]; mayCreate: boolean }
+}
+
+const isUnowned = ({ code }: JudgedFinding): boolean => code === "task_without_owner"
+
+async function congressOf(actor: UserActor, { id, settings }: EventHead): Promise<Guide["body"]> {
+  const own = await bodyOfEvent(id)
+  const body = own ?? (await bodiesOf(actor)).find(({ kind, term }) => kind === "congress" && term === settings.term)
+  return body ? { name: body.name, isOwn: own !== null } : null
+}
+
+/** The guided page of an event; null when the actor does not run the event. */
+export async function guideFor(actor: UserActor, eventId: string): Promise<Guide | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const { event } = access
+  const { snapshot, findings: all } = await findingStream(event)
+  const { participants, meetings, rooms } = snapshot.plan
+  const [situations, leads, { staff }] = await Promise.all([
+    situationsIn({ eventId, meetings, participants }, null, db()),
+    areaLeadsOf(eventId),
+    staffChoices(eventId),
+  ])
+  const findings = all.filter(({ waived }) => waived === null)
+  const blockers = findings.filter((finding) => blocksPublishing(finding) && !isUnowned(finding))
+  const byCategory = groupedBy(participants, ({ category }) => category)
+  const unranked = findings.filter(({ code }) => code === "rostrum_unranked")
+  return {
+    event,
+    people: CATEGORIES.map((category) => ({ category, count: byCategory.get(category)?.length ?? 0 })).filter(
+      ({ count }) => count > 0,
+    ),
+    meetings: meetings
+      .filter(({ cancelled }) => !cancelled)
+      .map(({ id, revision, from, roomId }) => ({ id, revision, timed: from !== null, hasRoom: roomId !== null })),
+    rooms: { all: rooms.length, withHall: await db().hall.count() },
+    delegations: delegationsOf(participants),
+    ranks: {
+      given: participants.filter(({ rank }) => rank !== null).length,
+      missing: new Set(unranked.flatMap(({ members }) => members?.each ?? [])).size,
+    },
+    areas: KEY_TASK_KINDS.map((kind) => KEY_TASK_AREAS[kind]).map((area) => ({
+      area,
+      ownerId: leads.find((lead) => lead.area === area)?.ownerId ?? "",
+      open: findings.filter((finding) => isUnowned(finding) && finding.area === area).length,
+    })),
+    body: await congressOf(actor, event),
+    staff,
+    blockers,
+    seats: situations.filter(needsSeats).map((situation) => ({
+      meetingId: situation.meeting.id,
+      title: situation.meeting.title,
+      seated: situation.plan?.seats.length ?? 0,
+      expected: situation.attendIds.length,
+      faulty: blockers.some(
+        ({ mendedAt, meetingIds }) => mendedAt === "seating" && meetingIds[0] === situation.meeting.id,
+      ),
+    })),
+    checkers: { choices: await checkerChoices(actor, eventId), mayCreate: mayManageAccounts(actor) },
+  }
+}
+
+export type RankLine = { id: string; name: string; groupName: string; about: string; rank: number | null }
+
+/** The page on which ranks are entered: who has or needs one, and everybody else. Null when the actor may not see it. */
+export async function rankListFor(
+  actor: UserActor,
+  eventId: string,
+): Promise<{ listed: RankLine[]; others: RankLine[]; mayEdit: boolean } | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadFindings(actor)) return null
+  const { snapshot, findings } = await findingStream(access.event)
+  const { participants } = snapshot.plan
+  const names = displayNames(participants)
+  const lineOf = ({ id, name, groupName, presidiumDuty, unit, post, rank }: Participant): RankLine => ({
+    id,
+    name: names.get(id) ?? name,
+    groupName,
+    about: [presidiumDuty, groupName, unit, post].filter(Boolean).join(" · "),
+    rank,
+  })
+  const listed = new Set(peopleToRank(participants, findings))
+  const mayEdit = mayEditArea(actor, access.membership, "people")
+  const others = mayEdit ? participants.filter((person) => !listed.has(person)) : []
+  return { listed: [...listed].map(lineOf), others: others.map(lineOf), mayEdit }
+}

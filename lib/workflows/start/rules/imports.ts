@@ -1,0 +1,44 @@
+import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
+import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
+import { type FilePart, LIST_KINDS, type ListKind } from "../schema"
+
+/** One run of an importer on these sheets of a file. `choices`: for the importers of people and schedules. */
+export type ImportJob<File> = { file: File; kind: ListKind; sheets: number[]; choices: ImportChoices | null }
+
+function choicesFor(kind: ListKind, parts: readonly FilePart[]): ImportChoices | null {
+  if (kind !== "people" && kind !== "schedule") return null
+  const sheets = parts.flatMap((part) => (part.readAs ? { ...part.readAs[kind], include: part.kind === kind } : []))
+  return sheets.length > 0 ? { sheets, resolutions: {} } : null
+}
+
+/** The imports that these files need, in the order in which they build on each other. Each hall is an import of its own. */
+export const importJobs = <File>(files: readonly { file: File; parts: readonly FilePart[] }[]): ImportJob<File>[] =>
+  LIST_KINDS.flatMap((kind) =>
+    files.flatMap(({ file, parts }) => {
+      const indices = parts.filter((part) => part.kind === kind).map(({ index }) => index)
+      const runs = kind === "hall" ? indices.map((index) => [index]) : [indices]
+      return runs
+        .filter((sheets) => sheets.length > 0)
+        .map((sheets) => ({ file, kind, sheets, choices: choicesFor(kind, parts) }))
+    }),
+  )
+
+/** The user has already seen which sheets are read, and as what. */
+const SEEN_NOTES: readonly string[] = ["unread_sheets", "hidden_sheets"]
+
+/** True when a list only adds rows, and nothing in it was assumed, doubted or left out. Any other preview is shown. */
+export const isPlainList = ({ sheets, rows, notes = [] }: ImportPreview): boolean =>
+  rows.length > 0 &&
+  rows.every(({ status, problems, candidates }) => status === "create" && problems.length === 0 && !candidates) &&
+  notes.every(({ code }) => SEEN_NOTES.includes(code)) &&
+  sheets.every(({ include, unmapped }) => !include || unmapped.length === 0)
+
+/** The same for a list of rooms. Rooms that the office already has may stand in it, as long as they do not change. */
+export const isPlainRoomList = ({ notes, problems, sheets, venues, rooms, travel }: RoomsImportPlan): boolean =>
+  notes.length + problems.length === 0 &&
+  [...venues, ...rooms, ...travel].every(({ change }) => change !== "update") &&
+  sheets.every(
+    ({ kind, headers, mapping }) =>
+      kind !== "none" &&
+      headers.every(({ column, header }) => header === "序号" || Object.values(mapping).includes(column)),
+  )

@@ -1,0 +1,137 @@
+import { decoded } from "@/lib/kernel/decoded"
+import { fromMinutes, type Interval } from "@/lib/kernel/interval"
+import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
+import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
+import { SCHEDULE_FIELDS } from "@/lib/core/meetings/rules/import/fields"
+import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
+import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
+import { guessSheets } from "@/lib/core/people/rules/import/sheets"
+import type { SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
+import { detectTable, type FieldSpec, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
+import { parseHall } from "@/lib/core/venues/rules/hall-check"
+import { ROOM_FIELDS } from "@/lib/core/venues/rules/import/fields"
+import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
+import type { FilePart, ListKind, RecognisedFile } from "../schema"
+import { headingsOf, titleIn } from "./title"
+
+function daysOf(times: readonly Interval[], zone: Zone): RecognisedFile["days"] {
+  // A meeting that ends at midnight belongs to the day before.
+  const days = times.flatMap(({ from, to }) => [from, to - 1]).map((minute) => dayOf(fromMinutes(minute), zone))
+  days.sort()
+  const [startsOn] = days
+  const endsOn = days.at(-1)
+  return startsOn && endsOn ? { startsOn, endsOn } : null
+}
+
+/** `dated`: whether the sheet tells its days. */
+type AsSchedule = { sheet: SheetInfo; times: Interval[]; dated: boolean }
+
+function asSchedule(table: Table, today: string): AsSchedule | null {
+  const [sheet] = scheduleSheets([table], null)
+  if (!sheet) return null
+  const { rows, notes } = readScheduleTables([table], [sheet], {
+    zone: DEFAULT_ZONE,
+    startsOn: null,
+    endsOn: null,
+    today,
+    // A meeting without an end still tells its day. The importer asks how long it lasts.
+    minutes: 1,
+    rooms: null,
+    roster: { groups: [], participants: [] },
+    knownCodes: [],
+    kindNames: {},
+  })
+  return { sheet, times: rows.flatMap(({ times }) => times), dated: !notes.some(({ code }) => code === "day_assumed") }
+}
+
+const FEWEST_SEATS = 8
+const ROW_LABEL = /^第?[\d一二三四五六七八九十]{1,3}排$/u
+
+/** Any cell can be read as a seat, so a drawing must also name its stage, a door or its rows. */
+function isDrawing(table: Table): boolean {
+  const read = readSketch([table], "")
+  if (!read.ok || read.value.notes.seats < FEWEST_SEATS) return false
+  const { stage, sections } = read.value.description
+  const labelled = table.rows.filter((row) => row.some((cell) => ROW_LABEL.test(textOf(cell).trim())))
+  return stage !== undefined || labelled.length > 1 || sections.some(({ doors = [] }) => doors.length > 0)
+}
+
+/**
+ * Lists share headings (名称, 地点, 人数), so each importer says whether it finds what its list cannot lack, and the one that
+ * knows most of the headings wins. A sheet without headings is told by its cells. `alone`: the file has no other sheet.
+ */
+function kindOf(table: Table, people: SheetInfo, schedule: AsSchedule, alone: boolean): ListKind | null {
+  const venues = readRoomsFile([table])
+  const times = schedule.times.length
+  if (venues.travel.length > 0 && times === 0) return "rooms"
+  const { mapping } = schedule.sheet
+  const hasTimes = times > 0 || ["day", "from", "time"].some((key) => key in mapping)
+  const lists: [kind: ListKind, fits: boolean, fields: readonly FieldSpec[]][] = [
+    ["people", people.include && people.headerRow >= 0, PEOPLE_FIELDS],
+    ["rooms", venues.sheets[0]?.kind === "rooms", ROOM_FIELDS],
+    ["schedule", "title" in mapping && hasTimes, SCHEDULE_FIELDS],
+  ]
+  const [best] = lists
+    .filter(([, fits]) => fits)
+    .map(([kind, , fields]) => ({ kind, score: detectTable(table.rows, fields).score }))
+    .sort((a, b) => b.score - a.score)
+  if (best) return best.kind
+  // Beside other sheets, a single time is a remark: 请于8:30前入场.
+  if (times > (alone ? 0 : 1)) return "schedule"
+  if (isDrawing(table)) return "hall"
+  return people.include ? "people" : null
+}
+
+const glimpseOf = ({ rows }: Table): string =>
+  rows
+    .slice(0, 3)
+    .flatMap((row) => [...new Set(row.filter((cell) => !isBlank(cell)).map(textOf))])
+    .join(" ")
+    .slice(0, 80)
+
+const choiceOf = ({ kind, headerRow, mapping }: SheetInfo, index: number): SheetChoice => ({
+  index,
+  include: true,
+  kind,
+  headerRow,
+  mapping,
+})
+
+/** What each sheet of a file holds. Empty sheets are left out, and hidden ones are none of the lists. `today`: an ISO day. */
+export function recogniseTables(tables: readonly Table[], today: string): RecognisedFile {
+  const asPeople = guessSheets(tables)
+  const alone = tables.filter(({ rows }) => rows.length > 0).length === 1
+  const read = tables.flatMap((table, index) => {
+    const people = asPeople[index]
+    const schedule = table.rows.length > 0 ? asSchedule(table, today) : null
+    if (!people || !schedule) return []
+    const kind = table.hidden ? null : kindOf(table, people, schedule, alone)
+    const readAs = { people: choiceOf(people, index), schedule: choiceOf(schedule.sheet, index) }
+    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs }
+    const times = kind === "schedule" && schedule.dated ? schedule.times : []
+    return [{ part, times, title: kind === null ? "" : titleIn(headingsOf(table)) }]
+  })
+  return {
+    parts: read.map(({ part }) => part),
+    title: read.find(({ title }) => title !== "")?.title ?? "",
+    days: daysOf(
+      read.flatMap(({ times }) => times),
+      DEFAULT_ZONE,
+    ),
+  }
+}
+
+/** What a file in JSON, XML or iCalendar holds: a hall, a programme, or neither. */
+export function recogniseDocument(bytes: Uint8Array): RecognisedFile {
+  const whole = (kind: ListKind | null, glimpse: string): FilePart[] => [
+    { index: 0, sheet: "", kind, glimpse: glimpse.slice(0, 80), readAs: null },
+  ]
+  const hall = parseHall(bytes)
+  if (hall.ok) return { parts: whole("hall", hall.value.name), title: "", days: null }
+  // A hall with a fault is still a hall, whose import then names the fault.
+  if (/"sections"\s*:/.test(decoded(bytes)?.text ?? "")) return { parts: whole("hall", ""), title: "", days: null }
+  const { title, meetings } = readProgramme(bytes, { zone: DEFAULT_ZONE, window: null }).programme
+  if (meetings.length === 0) return { parts: whole(null, ""), title: "", days: null }
+  return { parts: whole("schedule", title), title: title.slice(0, 120), days: daysOf(meetings, DEFAULT_ZONE) }
+}

@@ -1,0 +1,65 @@
+import { z } from "zod"
+import { createAccountInput } from "@/lib/core/accounts/schema"
+import { eventSettings, idInput, oneEventInput } from "@/lib/core/events/schema"
+import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { participantInput } from "@/lib/core/people/schema"
+import type { SheetChoice } from "@/lib/kernel/sheets/import"
+
+/** What a file or a sheet can hold, in the order of importing: halls need their rooms, and a schedule names rooms and people. */
+export const LIST_KINDS = ["rooms", "hall", "people", "schedule"] as const
+export type ListKind = (typeof LIST_KINDS)[number]
+
+/** Files that are taken at once. Each has the limits of its importer. */
+export const MOST_FILES = 20
+
+/** One sheet of a workbook, or the whole of a file that has no sheets. */
+export type FilePart = {
+  index: number
+  /** "" for a file without sheets. */
+  sheet: string
+  /** Null: it is none of the lists, or hidden. */
+  kind: ListKind | null
+  /** Its first rows as text, so that the user knows it again. */
+  glimpse: string
+  /** How the importers of people and of schedules read it, whichever it is. Null for a file without sheets. */
+  readAs: Record<"people" | "schedule", SheetChoice> | null
+}
+
+/** `title`: the name of an event in its headings, or "". `days`: the first and the last day of its meetings. */
+export type RecognisedFile = {
+  parts: FilePart[]
+  title: string
+  days: { startsOn: string; endsOn: string } | null
+}
+
+export const fileAsk = z.object({ file: z.instanceof(File) })
+export const hallFileAsk = fileAsk.extend({ sheet: z.number().int().min(0).max(100) })
+export const placeHallAsk = hallFileAsk.extend({ roomId: idInput })
+
+export const ordinalAsk = oneEventInput.extend({
+  term: eventSettings.shape.term,
+  sessionOfTerm: eventSettings.shape.sessionOfTerm.unwrap(),
+})
+export type OrdinalAsk = z.output<typeof ordinalAsk>
+
+export const headsAsk = oneEventInput.extend({ ids: z.array(idInput).max(500) })
+
+export const ranksAsk = oneEventInput.extend({
+  ranks: z.array(z.object({ id: idInput, rank: participantInput.shape.rank })).max(2000),
+})
+export type RanksAsk = z.output<typeof ranksAsk>
+
+export const ownersAsk = oneEventInput.extend({
+  owners: z.array(z.object({ area: z.enum(WORK_AREAS), ownerId: idInput })).max(WORK_AREAS.length),
+})
+export type OwnersAsk = z.output<typeof ownersAsk>
+
+export const staffAsk = oneEventInput.extend(participantInput.pick({ name: true, phone: true }).shape)
+export type StaffAsk = z.output<typeof staffAsk>
+
+export const checkerAsk = oneEventInput.extend(createAccountInput.pick({ loginName: true, displayName: true }).shape)
+export type CheckerAsk = z.output<typeof checkerAsk>
+
+/** `again`: a meeting whose seats are arranged anew. Without it, all meetings are seated in which nobody has a seat yet. */
+export const seatsAsk = oneEventInput.extend({ again: idInput.optional() })
+export type SeatsAsk = z.output<typeof seatsAsk>

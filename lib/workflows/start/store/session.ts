@@ -1,0 +1,30 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import { sessionIn, usualSettings } from "@/lib/core/events/rules/next-session"
+import type { EventDetails, EventSettings } from "@/lib/core/events/schema"
+import { createEvent } from "@/lib/core/events/store/create"
+import { updateSettings } from "@/lib/core/events/store/update"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { OrdinalAsk } from "../schema"
+
+type Ordinal = Pick<EventSettings, "term" | "sessionOfTerm">
+
+const withOrdinal = (settings: EventSettings, { term, sessionOfTerm }: Ordinal): EventSettings => ({
+  ...settings,
+  term,
+  sessionOfTerm,
+  sessionsInTerm: Math.max(settings.sessionsInTerm, sessionOfTerm),
+})
+
+/** Creates an event whose term and ordinal are read from its name. Refusals: those of createEvent. */
+export function createSession(actor: Actor, details: EventDetails): Promise<Outcome<{ eventId: string }>> {
+  const usual = usualSettings(details.title)
+  return createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
+}
+
+/** Changes the term and the ordinal, and no other setting. Refusals: those of updateSettings. */
+export async function saveOrdinal(actor: Actor, ask: OrdinalAsk): Promise<Outcome<{ eventId: string }>> {
+  const access = await eventFor(actor, ask.eventId)
+  if (!access) return refuse({ code: "no_such_event" })
+  return updateSettings(actor, ask.eventId, withOrdinal(access.event.settings, ask))
+}

@@ -1,0 +1,71 @@
+import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { pick } from "@/lib/kernel/pick"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { CALENDARS } from "@/lib/workflows/nouns/answers/calendar"
+import type { OfficeEntry } from "@/lib/core/contracts/calendar"
+import { db } from "@/lib/platform/db"
+import type { CalendarEntry } from "../schema"
+
+/** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
+export async function officeEntries(actor: UserActor, period: Interval, locale?: Locale): Promise<OfficeEntry[]> {
+  const lists = await Promise.all(Object.values(CALENDARS).map((calendar) => calendar(actor, period, locale)))
+  return lists.flat()
+}
+
+/** The meetings of the actor's events, the confirmed bookings and the office's other entries of a period, by time. */
+export async function calendarOf(actor: UserActor, { from, to }: Interval, locale?: Locale): Promise<CalendarEntry[]> {
+  const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
+  const [meetings, bookings, rooms, others] = await Promise.all([
+    db().meeting.findMany({
+      where: { ...touching, cancelledAt: null, event: { archivedAt: null, ...visibleEvents(actor) } },
+      select: {
+        id: true,
+        eventId: true,
+        title: true,
+        kind: true,
+        startsAt: true,
+        endsAt: true,
+        roomId: true,
+        parent: { select: { id: true, title: true } },
+      },
+      orderBy: [{ position: "asc" }, { id: "asc" }],
+    }),
+    bookingDtos(actor, { ...touching, status: "CONFIRMED" }),
+    db().room.findMany({ select: { id: true, name: true } }),
+    officeEntries(actor, { from, to }, locale),
+  ])
+  const roomNames = new Map<string | null, string>(rooms.map(({ id, name }) => [id, name]))
+  const ofMeetings = meetings.flatMap(({ startsAt, endsAt, roomId, kind, parent, ...meeting }): CalendarEntry[] => {
+    if (!startsAt || !endsAt) return []
+    const times = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
+    const isMeal = kindRules(kind).meal === "isMeal"
+    return [{ ...meeting, ...times, room: roomNames.get(roomId) ?? "", heading: parent, isMeal, personIds: [] }]
+  })
+  const ofBookings = bookings.map(
+    (booking): CalendarEntry => ({
+      id: booking.id,
+      title: booking.title,
+      from: booking.from,
+      to: booking.to,
+      room: roomNames.get(booking.roomId) ?? "",
+      eventId: null,
+      heading: null,
+      isMeal: false,
+      personIds: booking.people.map(({ personId }) => personId),
+    }),
+  )
+  const ofOthers = others.map(
+    (entry): CalendarEntry => ({
+      ...pick(entry, ["id", "title", "from", "to", "isMeal", "elsewhere", "href"]),
+      room: entry.place,
+      eventId: null,
+      heading: null,
+      personIds: entry.people.map(({ personId }) => personId),
+    }),
+  )
+  return [...ofMeetings, ...ofBookings, ...ofOthers].sort((a, b) => a.from - b.from)
+}

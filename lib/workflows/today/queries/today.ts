@@ -1,0 +1,89 @@
+import { mayCreateEvent } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import type { UserActor } from "@/lib/kernel/actor"
+import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
+import { dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { db } from "@/lib/platform/db"
+import { mayReadTasks } from "@/lib/session/tasks/policy"
+import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
+import { foldParallel } from "../rules"
+import { calendarOf } from "./calendar"
+import { leaderDays, personsAt } from "./leaders"
+
+const MOST_EVENTS = 5
+
+/** The next few events that are not over, with how far their tasks are. */
+async function eventsAhead(actor: UserActor, today: string) {
+  const events = await db().event.findMany({
+    where: { kind: "event", archivedAt: null, endsOn: { gte: today }, ...visibleEvents(actor) },
+    select: { id: true, shortTitle: true, startsOn: true },
+    orderBy: [{ startsOn: "asc" }, { id: "asc" }],
+    take: MOST_EVENTS,
+  })
+  return Promise.all(
+    events.map(async (event) => {
+      const where = { eventId: event.id }
+      const [people, done, open] = await Promise.all([
+        db().participation.count({ where }),
+        mayReadTasks(actor) ? db().task.count({ where: { ...where, status: "DONE" } }) : 0,
+        mayReadTasks(actor) ? db().task.count({ where: { ...where, ...STILL_TO_DO } }) : 0,
+      ])
+      const daysLeft = (Date.parse(event.startsOn) - Date.parse(today)) / 86_400_000
+      return { ...event, daysLeft, people, done, tasks: done + open }
+    }),
+  )
+}
+
+/** Days since Monday. */
+const SATURDAY = 5
+
+/** All of the first screen but what waits: today's meetings, the leaders' day, the events ahead, and the week from Monday. */
+export async function todayFor(actor: UserActor, now: Date, locale?: Locale) {
+  const { zone } = await officeSettingsOf()
+  const today = dayOf(now, zone)
+  const weekday = (weekdayOf(today) + 6) % 7
+  // At the weekend it is the coming week that matters.
+  const sinceMonday = weekday < SATURDAY ? weekday : weekday - 7
+  const spanOf = (first: number, days: number): Interval => ({
+    from: toMinutes(daysLater(midnightOf(now, zone), first, zone)),
+    to: toMinutes(daysLater(midnightOf(now, zone), first + days, zone)),
+  })
+  const [calendar, events, anyEvent] = await Promise.all([
+    calendarOf(actor, spanOf(Math.min(0, -sinceMonday), Math.max(7, 7 - sinceMonday)), locale),
+    eventsAhead(actor, today),
+    db().event.findFirst({ where: { kind: { not: "office" }, ...visibleEvents(actor) }, select: { id: true } }),
+  ])
+  const span = spanOf(0, 1)
+  const entries = calendar.filter((entry) => overlaps(entry, span))
+  const [persons, stateOf] = await Promise.all([
+    personsAt(entries),
+    meetingStates({ meetingIds: entries.map(({ id }) => id) }),
+  ])
+  const week = Array.from({ length: 7 }, (_, index) => {
+    const day = spanOf(index - sinceMonday, 1)
+    const lines = foldParallel(calendar.filter((entry) => !entry.isMeal && !entry.elsewhere && overlaps(entry, day)))
+    return { day: dayAfter(today, index - sinceMonday), from: day.from, lines }
+  })
+  return {
+    zone,
+    today,
+    span,
+    isEmpty: anyEvent === null,
+    meetings: foldParallel(entries.filter(({ elsewhere }) => !elsewhere)).map((line) => ({
+      ...line,
+      people: line.parallel > 1 ? 0 : (persons.get(line.id)?.length ?? 0),
+      shown: line.eventId === null || line.isMeal ? null : phaseAt(stateOf(line.id), line, now.getTime()),
+    })),
+    leaders: mayCreateEvent(actor)
+      ? await leaderDays(actor, { today, span, entries, persons, eventId: events[0]?.id })
+      : [],
+    events,
+    week,
+  }
+}
+export type Today = Awaited<ReturnType<typeof todayFor>>

@@ -1,0 +1,128 @@
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"
+import type { Tx } from "@/lib/platform/db"
+import { keptRoll } from "@/lib/veterans/queries/roll"
+import type { EventFact, Happenings } from "../rules/standing"
+import type { Line } from "../schema"
+
+/** Meetings and sessions, oldest first. One has been held when all its meetings are over, and a session only if it was published. */
+export async function eventFacts(
+  tx: Tx,
+  actor: Actor,
+  filter: Prisma.EventWhereInput,
+  now: Date,
+): Promise<EventFact[]> {
+  const where = { AND: [filter, { kind: { in: ["event", "meeting"] } }] }
+  const [rows, visible] = await Promise.all([
+    tx.event.findMany({
+      where,
+      select: {
+        id: true,
+        title: true,
+        kind: true,
+        bodyId: true,
+        startsOn: true,
+        endsOn: true,
+        meetings: {
+          select: { id: true, startsAt: true, endsAt: true, cancelledAt: true, agenda: { select: { title: true } } },
+        },
+        meetingStates: { select: { meetingId: true, phase: true } },
+        versions: { where: { status: "PUBLISHED" }, select: { id: true }, take: 1 },
+      },
+      orderBy: [{ startsOn: "asc" }, { id: "asc" }],
+    }),
+    tx.event.findMany({ where: { AND: [where, visibleEvents(actor)] }, select: { id: true } }),
+  ])
+  return rows.map(({ id, title, kind, bodyId, startsOn, endsOn, meetings, meetingStates, versions }) => {
+    const isSession = kind === "event"
+    const announced = versions.length > 0
+    const live = meetings.filter(({ cancelledAt }) => cancelledAt === null)
+    const over = live.flatMap(({ id: own, startsAt, endsAt }) => {
+      const recorded = meetingStates.find(({ meetingId }) => meetingId === own)?.phase
+      const phase = MEETING_PHASES.find((known) => known === recorded) ?? "notBegun"
+      const time = startsAt && endsAt && { from: toMinutes(startsAt), to: toMinutes(endsAt) }
+      return time ? [phaseAt({ phase }, time, now.getTime()).phase === "closed"] : []
+    })
+    const wasHeld = over.length > 0 && over.every(Boolean) && (announced || !isSession)
+    const isSeen = visible.some((event) => event.id === id)
+    const href = isSession ? `/events/${id}` : `/meetings/${meetings[0]?.id}`
+    return {
+      id,
+      what: "event",
+      name: title,
+      title: isSeen ? title : "",
+      href: isSeen ? href : "",
+      day: startsOn,
+      lastDay: endsOn,
+      state: live.length === 0 && (meetings.length > 0 || !isSession) ? "calledOff" : wasHeld ? "done" : "arranged",
+      announced,
+      isSession,
+      bodyId: bodyId ?? "",
+      agenda: live.flatMap(({ agenda }) => agenda.map((item) => item.title)),
+    }
+  })
+}
+
+export const inYears = (first: number, last = first) => ({ gte: `${first}-01-01`, lte: `${last}-12-31` })
+
+/** Everything that may tick off the lines of a year. */
+export async function happeningsOf(
+  tx: Tx,
+  actor: Actor,
+  year: number,
+  lines: readonly Line[],
+  now: Date,
+): Promise<Omit<Happenings, "today">> {
+  const titles = lines.map(({ title }) => title)
+  const onAgenda = lines
+    .filter(({ kind, bodyId }) => kind === "topic" && bodyId === "")
+    .map(({ title }) => ({ meetings: { some: { agenda: { some: { title: { contains: title } } } } } }))
+  const mayFit = {
+    startsOn: inYears(year),
+    OR: [{ kind: "event" }, { bodyId: { not: null } }, { title: { in: titles } }, ...onAgenda],
+  }
+  const [events, rounds, keeps, items] = await Promise.all([
+    eventFacts(tx, actor, { OR: [mayFit, { id: { in: lines.map(({ madeEventId }) => madeEventId) } }] }, now),
+    tx.round.findMany({
+      where: {
+        OR: [
+          { fromDay: inYears(year), title: { in: titles } },
+          { id: { in: lines.map(({ madeRoundId }) => madeRoundId) } },
+        ],
+      },
+      select: { id: true, title: true, fromDay: true, closedAt: true },
+    }),
+    tx.veteranRoll.count({ where: keptRoll(actor) }),
+    tx.followUpItem.findMany({
+      where: { sourceKind: "plan", sourceId: { in: lines.map(({ id }) => id) } },
+      select: { id: true, sourceId: true, title: true, due: true, state: true },
+      orderBy: { createdAt: "asc" },
+    }),
+  ])
+  return {
+    events,
+    rounds: rounds.map(({ id, title, fromDay: day, closedAt }) => ({
+      id,
+      what: "round",
+      name: title,
+      title: keeps > 0 ? title : "",
+      href: keeps > 0 ? `/veterans/rounds/${id}` : "",
+      day,
+      state: closedAt ? "done" : "arranged",
+    })),
+    items: items.map(({ id, sourceId: lineId, title, due: day, state }) => ({
+      id,
+      what: "item",
+      lineId,
+      title,
+      href: itemPath(id),
+      day,
+      state: state === "closed" ? "done" : state === "withdrawn" ? "calledOff" : "arranged",
+    })),
+  }
+}

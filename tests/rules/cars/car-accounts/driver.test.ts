@@ -1,0 +1,54 @@
+import { expect, it } from "vitest"
+import { knownOf, newsSince, nextTrip, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
+import type { DriverTrip } from "@/lib/cars/car-accounts/schema/driver"
+
+const trip = (id: string, from: number, more: Partial<DriverTrip> = {}, who = "高远"): DriverTrip => ({
+  id,
+  from,
+  ticket: id,
+  state: "PLANNED",
+  to: from + 60,
+  vehicleId: "2",
+  vehicle: "2号车",
+  lastKm: 1000,
+  outKm: null,
+  inKm: null,
+  extraFen: 0,
+  plannedMetres: 12_000,
+  drivenMetres: null,
+  stops: [{ at: from, place: "机关", address: "", boards: true, who }],
+  waitsUntil: null,
+  calls: [],
+  ...more,
+})
+
+it("shows unsent readings, and proposes the last of them for the vehicle's next trip", () => {
+  const trips = [trip("a", 600), trip("b", 800), trip("c", 900, { vehicleId: "3", lastKm: 50 })]
+  const shown = withDeeds(trips, [
+    { kind: "out", tripId: "a", km: 1000 },
+    { kind: "in", tripId: "a", km: 1120, extraFen: 0 },
+    { kind: "correct", tripId: "a", outKm: 1000, inKm: 1012, extraFen: 0, reason: "输错" },
+  ])
+  expect(shown).toMatchObject([{ state: "DONE", drivenMetres: 12_000 }, { lastKm: 1012 }, { lastKm: 50 }])
+  expect(nextTrip(shown, 0)?.id).toBe("b")
+})
+
+it("puts today's trip before one of yesterday that was never recorded", () => {
+  expect(nextTrip([trip("old", 100), trip("today", 2000)], 1440)?.id).toBe("today")
+})
+
+it("names what has changed since the driver looked, but not what the driver has finished", () => {
+  const before = ["done", "lost", "moved", "riders", "changed", "same"].map((id, at) => trip(id, 100 * (at + 1)))
+  const after = [
+    trip("done", 100, { state: "DONE" }),
+    trip("moved", 310),
+    trip("riders", 400, {}, "罗建明"),
+    trip("changed", 500, { vehicleId: "3" }),
+    trip("same", 600, { state: "UNDER_WAY" }),
+    trip("added", 700),
+  ]
+  const news = newsSince(knownOf(before), knownOf(after), ["done"], 0)
+  expect(news.map(({ id, kind }) => [id, kind])).toEqual(
+    ["lost", "moved", "riders", "changed", "added"].map((kind) => [kind, kind]),
+  )
+})

@@ -1,0 +1,193 @@
+import { describe, expect, test } from "vitest"
+import { type SearchNews, searchLoop } from "@/components/cars/dispatch/search-loop"
+import { judgePlacement, whyUnserved } from "@/lib/cars/dispatch/rules/judge"
+import { planDay } from "@/lib/cars/dispatch/rules/plan"
+import { propose } from "@/lib/cars/dispatch/rules/propose"
+import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
+import type { DispatchProblem, Placement, RideRequest } from "@/lib/cars/dispatch/schema"
+import { at, car, dayOf, leg, OFFICE_DAY, outing, randomDay, ride } from "@/tests/support/dispatch/days"
+import { faultsOfDay } from "@/tests/support/dispatch/evaluate-day"
+import { diceOf } from "@/tests/support/dispatch/instances"
+
+/** The problem once these requests are stored, with the cars for hire. */
+const storing = (problem: DispatchProblem, changed: readonly RideRequest[]): DispatchProblem => ({
+  ...problem,
+  vehicles: [...problem.vehicles, ...(problem.forHire ?? [])],
+  requests: problem.requests.map((request) => changed.find(({ id }) => id === request.id) ?? request),
+})
+
+describe("ways out", () => {
+  test("the request for which all three cars are out can share, go at another time, or hire", () => {
+    const [{ request, ways }, ...others] = propose(OFFICE_DAY).waysOut
+    expect([request, others, ways.length]).toEqual(["luo", [], 3])
+    expect(ways[0]).toMatchObject({ kind: "share", sharesWith: ["gao"], shift: { out: -15, back: 0 }, price: 0 })
+    expect(ways[0].changes.map((change) => change.request)).toEqual(["luo", "luo"])
+    expect(new Set(ways.map(({ kind }) => kind)).size).toBe(3)
+  })
+
+  test("where only the way back lacks a car, the offer names that car", () => {
+    const asked = outing("a", "city", "9:00", "16:00")
+    const { trips } = planDay(dayOf([{ ...asked, back: undefined }]))
+    const vehicles = [car("1", { to: at("13:00") }), car("2", { from: at("13:00") })]
+    expect(waysOut(dayOf([asked], { vehicles, previous: trips }), "a")).toMatchObject([
+      { kind: "as_asked", vehicle: "2" },
+    ])
+  })
+
+  const first = { priority: 1, alone: true }
+  const toCity = ride("a", leg("office", "city", "9:00"), first)
+  const hired = car("bus", { seats: 20, tariff: { perKilometre: 100, perHour: 600, perTrip: 20_000 } })
+  test.each<[DispatchProblem, object]>([
+    [dayOf([toCity, ride("b", leg("office", "east", "10:30"))]), { kind: "shift", shift: { out: 30 }, price: 9600 }],
+    [
+      dayOf([toCity, ride("b", leg("office", "east", "10:30"))]),
+      { kind: "shift_other", other: "a", shift: { out: -30 } },
+    ],
+    [
+      dayOf([toCity, ride("b", leg("office", "city", "9:00"))]),
+      { kind: "share", sharesWith: ["a"], shift: { out: 0 }, price: 0 },
+    ],
+    [
+      dayOf([ride("b", leg("office", "city", "9:00"), { load: 12 })], { forHire: [hired] }),
+      { kind: "hire", vehicle: "bus", price: 30_800 },
+    ],
+    [
+      dayOf([
+        outing("a", "hotel", "7:00", "20:00", { ...first, carWaits: true }),
+        ride("b", leg("office", "east", "13:00")),
+      ]),
+      { kind: "release", other: "a" },
+    ],
+    [
+      dayOf([ride("b", leg("office", "city", "9:00", 0, { maxRide: 50 }))]),
+      { kind: "longer_ride", requests: [{ out: { maxRide: 60 } }] },
+    ],
+  ])("case %#", (problem, way) => {
+    const [{ ways }] = propose(problem).waysOut
+    expect(ways.find(({ kind }) => "kind" in way && kind === way.kind)).toMatchObject(way)
+  })
+
+  test.each([
+    ["10:30", true],
+    ["11:00", false],
+    ["12:00", false],
+  ])("a later start cuts a stay by at most a third: with the car back at %s it is offered: %s", (back, offered) => {
+    const returns = { pickUp: { place: "city", from: at(back) - 60, to: at(back) - 60 } }
+    const taken = ride("a", leg("office", "city", "6:00"), {
+      ...first,
+      back: { ...leg("city", "office", "6:00"), ...returns },
+      carWaits: true,
+    })
+    const [{ ways }] = propose(dayOf([taken, outing("b", "east", "9:30", "13:10")])).waysOut
+    expect(ways.some(({ kind }) => kind === "shift")).toBe(offered)
+    expect(ways.filter(({ other, shift }) => other === "a" && shift.out - shift.back > 80)).toEqual([])
+  })
+
+  test("a request that fits gets that way alone, and has no reason", () => {
+    expect(waysOut(dayOf([toCity]), "a")).toMatchObject([{ kind: "as_asked", requests: [], price: 14_400 }])
+    expect(whyUnserved(dayOf([toCity]), "a")).toBeNull()
+    expect(whyUnserved(dayOf([toCity], { vehicles: [] }), "a")).toEqual({ code: "no_vehicle" })
+  })
+
+  test("on random days every way out keeps every rule, loses nobody, and holds when the day is planned again", () => {
+    const kinds = new Set<string>()
+    for (let seed = 1; seed <= 24; seed++) {
+      const problem = randomDay(seed)
+      const proposal = propose(problem, { steps: 30 })
+      for (const { request, ways } of proposal.waysOut) {
+        const left = proposal.unserved.map((open) => open.request).filter((id) => id !== request)
+        expect(ways.map(({ price }) => price)).toEqual(ways.map(({ price }) => price).sort((a, b) => a - b))
+        for (const way of ways) {
+          const stored = storing(problem, way.requests)
+          const title = `seed ${seed}, ${request}, ${way.kind}`
+          expect(faultsOfDay(stored, way.trips, left), title).toEqual([])
+          const requests = stored.requests.filter(({ id }) => !left.includes(id))
+          expect(planDay({ ...stored, requests, previous: way.trips }, { steps: 0 }).unserved, title).toEqual([])
+          kinds.add(way.kind)
+        }
+      }
+    }
+    expect([...kinds]).toEqual(
+      expect.arrayContaining(["share", "shift", "shift_other", "release", "hire", "longer_ride"]),
+    )
+  })
+})
+
+describe("a placement by hand", () => {
+  const requests = [
+    outing("a", "east", "9:00", "16:00", { vehicles: ["1", "2"] }),
+    ride("b", leg("city", "office", "9:30"), { vehicles: ["3"] }),
+  ]
+  const day = dayOf(requests, { vehicles: [car("1"), car("2"), car("3")], rules: { longestIdle: 90 } })
+  const { trips } = planDay({ ...day, vehicles: [car("1"), car("3")] })
+  const board = { ...day, previous: trips, requests: requests.map((request) => ({ ...request, vehicles: undefined })) }
+  const judged = (placement: Placement, more: Partial<DispatchProblem> = {}) => {
+    const verdict = judgePlacement({ ...board, ...more }, placement)
+    return verdict.ok
+      ? verdict.changes.map(({ request, leg: name, after }) => `${request} ${name} ${after?.vehicle} ${after?.pickUp}`)
+      : verdict.why.code
+  }
+
+  test.each<[Placement, string[] | string]>([
+    [{ request: "a", vehicle: "2" }, ["a out 2 540", "a back 2 960"]],
+    [{ request: "a", vehicle: "3", leg: "back" }, ["a back 3 960"]],
+    [{ request: "a", vehicle: "1", leg: "back", shift: 30 }, ["a back 1 990"]],
+    [{ request: "a", vehicle: "1" }, []],
+    [{ request: "a", vehicle: "3" }, "busy"],
+    [{ request: "a", vehicle: "1", leg: "back", shift: -420 }, "back_before_out"],
+    [{ request: "b", vehicle: "3", shift: 800 }, "off_duty"],
+    [{ request: "gone", vehicle: "1" }, "not_found"],
+  ])("%j", (placement, outcome) => expect(judged(placement)).toEqual(outcome))
+
+  test("a fixed trip does not move, and nothing moves into the past", () => {
+    expect(judged({ request: "b", vehicle: "2" }, { previous: trips.map((trip) => ({ ...trip, fixed: true })) })).toBe(
+      "trip_fixed",
+    )
+    expect(judged({ request: "a", vehicle: "1", shift: -90 }, { now: at("8:00") })).toBe("in_the_past")
+  })
+
+  test("a trip of a broken car can be moved, and is left as it is when another is moved", () => {
+    const vehicles = [car("1"), car("2"), car("3", { away: [{ from: 0, to: 1440 }] })]
+    expect(judged({ request: "b", vehicle: "2" }, { vehicles })).toEqual(["b out 2 570"])
+    expect(judged({ request: "a", vehicle: "2" }, { vehicles })).toEqual(["a out 2 540", "a back 2 960"])
+  })
+
+  test("on random days what is allowed keeps every rule, and changes nobody else's car", () => {
+    const reached = { allowed: 0, refused: 0 }
+    for (let seed = 1; seed <= 60; seed++) {
+      const { between } = diceOf(seed)
+      const problem = randomDay(seed)
+      const plan = planDay(problem, { steps: 10 })
+      for (const { id } of problem.requests) {
+        const vehicle = String(between(1, problem.vehicles.length))
+        const verdict = judgePlacement(
+          { ...problem, previous: plan.trips },
+          { request: id, vehicle, shift: 15 * between(-1, 1) },
+        )
+        reached[verdict.ok ? "allowed" : "refused"]++
+        if (!verdict.ok) continue
+        const left = plan.unserved.map(({ request }) => request).filter((other) => other !== id)
+        expect(faultsOfDay(storing(problem, [verdict.request]), verdict.trips, left), `seed ${seed}, ${id}`).toEqual([])
+        for (const { request, before, after } of verdict.changes)
+          expect(after?.vehicle).toBe(request === id ? vehicle : before?.vehicle)
+      }
+    }
+    expect(Math.min(reached.allowed, reached.refused)).toBeGreaterThan(50)
+  })
+})
+
+test("a search in slices that is stopped gives its best so far, and one that is dropped gives nothing", () => {
+  const news: SearchNews[] = []
+  const ask = searchLoop((latest) => news.push(latest), { slice: 1, pause: 0 })
+  ask({ kind: "start", problem: OFFICE_DAY })
+  ask({ kind: "drop" })
+  ask({ kind: "stop" })
+  expect(news).toEqual([])
+  ask({ kind: "start", problem: OFFICE_DAY })
+  ask({ kind: "stop" })
+  const [{ progress, proposal }] = news
+  expect(progress).toBe(1)
+  expect(
+    faultsOfDay(OFFICE_DAY, proposal?.trips ?? [], proposal?.unserved.map(({ request }) => request) ?? []),
+  ).toEqual([])
+})

@@ -1,0 +1,267 @@
+import { readFileSync } from "node:fs"
+import { expect, test } from "vitest"
+import { notesOfPeople } from "@/lib/core/people/rules/import/notes"
+import { parseSheets, planImport } from "@/lib/core/people/rules/import/plan"
+import { guessSheets } from "@/lib/core/people/rules/import/sheets"
+import { readTables } from "@/lib/platform/xlsx"
+
+const situation = {
+  existing: [],
+  imported: new Map(),
+  groups: [],
+  officePeople: [],
+  kept: new Set<string>(),
+  missingGlyphs: () => [],
+}
+
+/** Each person as "张小伟 13800001111", each row left out as "10 phone_extension". */
+async function peopleOf(name: string): Promise<{ people: string[]; left: string[] }> {
+  const tables = await readTables({ name, bytes: readFileSync(`tests/fixtures/sheets/${name}`) })
+  if (!tables.ok) throw new Error(tables.refusal.code)
+  const plan = planImport(tables.value, guessSheets(tables.value), {}, situation)
+  return {
+    people: plan.create.map(({ values: { name, phone, post } }) => [name, phone || post].join(" ")),
+    left: plan.rows.flatMap(({ row, status, problems }) =>
+      status === "error"
+        ? problems.filter(({ severity }) => severity === "error").map(({ code }) => `${row} ${code}`)
+        : [],
+    ),
+  }
+}
+
+test("phones as spreadsheet programs and people leave them", async () => {
+  expect(await peopleOf("phones.csv")).toEqual({
+    people: [
+      "张小伟 13800001111",
+      "李小红 13800001112",
+      "王小明 13800001113",
+      "赵小刚 13800001114",
+      "钱小美 13800001115",
+      "孙小雨 87654321",
+      "周小川 13800001117",
+      "吴小亮 13800001118",
+      "郑小云 ",
+      "冯小天 13800001120",
+      "陈小雪 ",
+      "褚·小卫 ",
+    ],
+    left: ["14 duplicate_row"],
+  })
+})
+
+test("two lists side by side: everybody with their own unit", async () => {
+  expect(await peopleOf("roster-side-by-side.xlsx")).toEqual({
+    people: ["张小伟 甲局局长", "李小红 乙局局长", "王小明 丙局局长", "赵小刚 丁局局长"],
+    left: [],
+  })
+})
+
+test("names that look like formulas are left out by name, and nobody else is", async () => {
+  const { people, left } = await peopleOf("formula-names.csv")
+  expect(people.map((one) => one.split(" ")[0])).toEqual(["王=1", "张伟"])
+  expect(left).toEqual(["2 formula_name", "3 formula_name", "4 formula_name", "5 formula_name"])
+})
+
+test("a delegation that stands beside its first member only holds for the others too", () => {
+  const rows = [
+    ["代表团", "姓名", "手机"],
+    ["城关镇代表团", "甲一", "13800000001"],
+    [null, "乙二", "13800000002"],
+    [null, "丙三", "13800000003"],
+    ["东山镇代表团", "丁四", "13800000004"],
+    [null, "戊五", "13800000005"],
+  ]
+  const tables = [{ sheet: "代表", rows }]
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  expect(plan.create.map(({ values }) => values.groupName.slice(0, 2))).toEqual([
+    "城关",
+    "城关",
+    "城关",
+    "东山",
+    "东山",
+  ])
+  expect(notesOfPeople(tables, guessSheets(tables))).toEqual([
+    { code: "filled_down", data: { sheet: "代表", count: 3 } },
+  ])
+})
+
+test("a delegation on a line of its own stands above its members", () => {
+  const rows = [
+    ["序号", "姓名", "单位及职务"],
+    ["一、城关镇代表团（2人）"],
+    ["1", "甲一", "某局局长"],
+    ["2", "乙二", "教师"],
+    ["二、东山镇代表团（1人）"],
+    ["3", "丙三", "医生"],
+    ["合计", "3人"],
+    ["填表人：王小明"],
+  ]
+  const tables = [{ sheet: "代表", rows }]
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  expect(plan.create.map(({ values }) => `${values.name} ${values.groupName}`)).toEqual([
+    "甲一 城关镇代表团",
+    "乙二 城关镇代表团",
+    "丙三 东山镇代表团",
+  ])
+  expect(plan.rows.filter(({ status }) => status === "skipped").map(({ row }) => row)).toEqual([7, 8])
+})
+
+test("无 and — mean that there is nothing", () => {
+  const rows = [
+    ["姓名", "性别", "手机", "邮箱", "职务", "主席团排序"],
+    ["甲一", "—", "无", "无", "/", "-"],
+  ]
+  const tables = [{ sheet: "代表", rows }]
+  const [made] = planImport(tables, guessSheets(tables), {}, situation).create
+  expect(made?.values).toMatchObject({ sex: null, phone: "", email: "", post: "", rank: null })
+})
+
+test("a name with a post, several names, and a number that is no category", () => {
+  const rows = [
+    ["姓名", "身份证号", "手机"],
+    ["张三 局长", "330102198001011234", "13800000001"],
+    ["李小红 女士", "330102198001011235", "13800000002"],
+    ["王五、赵六", "330102198001011236", "13800000003"],
+  ]
+  const tables = [{ sheet: "代表", rows }]
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  expect(plan.create.map(({ values: { name, post, sex } }) => [name, post, sex])).toEqual([
+    ["张三", "局长", null],
+    ["李小红", "", "FEMALE"],
+  ])
+  expect(plan.rows.find(({ row }) => row === 4)?.problems.map(({ code }) => code)).toContain("several_names")
+})
+
+/** Each person of a sheet as name, group and phone, and each row left out with its reason. */
+function listOf(sheet: string, ...rows: (string | null)[][]): string[] {
+  const tables = [{ sheet, rows }]
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const people = plan.create.map(({ values: { name, groupName, phone } }) => [name, groupName, phone].join(" ").trim())
+  const left = plan.rows.filter(({ status }) => status === "error")
+  return [...people, ...left.map(({ row, problems }) => `${row} ${problems[0]?.code}`)]
+}
+
+test.each<[string, string[][], string[]]>([
+  [
+    "姓 and 名",
+    [
+      ["姓", "名", "移动电话"],
+      ["张", "伟", "13800000001"],
+      ["欧阳", "明月", ""],
+    ],
+    ["张伟  13800000001", "欧阳明月"],
+  ],
+  [
+    "first and last name",
+    [
+      ["First name", "Last name"],
+      ["Wei", "Zhang"],
+      ["Na", ""],
+    ],
+    ["Wei Zhang", "Na"],
+  ],
+  [
+    "also a whole name",
+    [
+      ["Full name", "First name", "Last name"],
+      ["Wei Zhang", "Wei", "Zhang"],
+    ],
+    ["Wei Zhang"],
+  ],
+])("a name in two columns: %s", (_, rows, expected) => expect(listOf("Sheet1", ...rows)).toEqual(expected))
+
+test("a seat that nobody has yet is nobody", () => {
+  const rows = ["张伟", "待定", "空缺", "（暂缺）", "待补"].map((name) => [name, "城关镇"])
+  expect(listOf("代表", ["姓名", "单位"], ...rows)).toEqual(["张伟", ...[3, 4, 5, 6].map((row) => `${row} empty_name`)])
+})
+
+test("a sheet named after a delegation holds its members, and that is said", () => {
+  const tables = ["城关镇代表团", "Sheet2"].map((sheet) => ({ sheet, rows: [["姓名"], [`${sheet[0]}伟`]] }))
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  expect(plan.create.map(({ values }) => values.groupName)).toEqual(["城关镇代表团", ""])
+  expect(notesOfPeople(tables, guessSheets(tables))).toEqual([
+    { code: "group_from_sheet", data: { group: "城关镇代表团", count: 1 } },
+  ])
+})
+
+test("marks around a phone number are none of it", () => {
+  const phones = ["13800000001，", "：13800000002", "13800000003、", "T:13800000004", "13800000005;"]
+  const rows = phones.map((phone, index) => [`王${"一二三四五"[index]}`, phone])
+  expect(listOf("代表", ["姓名", "手机"], ...rows).map((one) => one.slice(-11))).toEqual(
+    [1, 2, 3, 4, 5].map((last) => `1380000000${last}`),
+  )
+})
+
+/** The people of a sheet as "张伟 DEPUTY halal", with what is said about them and about the file. */
+function answersIn(rows: (string | number)[][]): { people: string[]; told: string[]; notes: unknown[] } {
+  const tables = [{ sheet: "Sheet1", rows }]
+  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  return {
+    people: plan.create.map(({ values: { name, category, diet } }) => [name, category, diet].filter(Boolean).join(" ")),
+    told: plan.rows.flatMap(({ row, problems }) => problems.map(({ code }) => `${row} ${code}`)),
+    notes: notesOfPeople(tables, guessSheets(tables)).map(({ code, data }) => [code, data?.count]),
+  }
+}
+
+test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
+  [
+    "问卷星",
+    [
+      ["序号", "提交答卷时间", "来自IP", "1、您的姓名：", "2、手机号码", "3、饮食禁忌（多选）", "4、是否需要住宿"],
+      [1, "2026/2/20 10:00", "1.2.3.4", "张伟", "13800138000", "清真┋不吃辣", "是"],
+      [2, "2026/2/20 10:01", "1.2.3.4", "李娜", "13800138001", "无", "否"],
+      [3, "2026/2/20 10:02", "1.2.3.4", "王芳", "13800138002", "海鲜过敏", "否"],
+    ],
+    {
+      people: ["张伟 DEPUTY halal", "李娜 DEPUTY", "王芳 DEPUTY 海鲜过敏"],
+      told: ["2 diet_unread"],
+      notes: [["columns_left", 3]],
+    },
+  ],
+  [
+    "a second row of headings whose columns are not known",
+    [
+      ["序号", "姓名", "住宿安排", ""],
+      ["", "", "房号", "入住日期"],
+      [1, "张伟", "301", "3月5日"],
+      [2, "李娜", "302", "3月5日"],
+    ],
+    { people: ["张伟 DEPUTY", "李娜 DEPUTY"], told: [], notes: [["columns_left", 1]] },
+  ],
+  [
+    "金山表单: the kind of participant is no name",
+    [
+      ["提交时间", "填写人", "1.姓名*", "2.手机号*", "3.参会人员类型"],
+      ["2026", "小王", "张伟", "13800138000", "列席人员"],
+    ],
+    { people: ["张伟 OBSERVER"], told: [], notes: [["columns_left", 2]] },
+  ],
+  [
+    "remarks behind names, a bad phone, family names first",
+    [
+      ["姓名", "手机"],
+      ["张伟（请假）", "13800138000"],
+      ["李娜", "1380"],
+      ["McDonald, Ronald", ""],
+    ],
+    {
+      people: ["张伟 DEPUTY", "李娜 DEPUTY", "Ronald McDonald DEPUTY"],
+      told: ["2 marked_away", "3 phone_short"],
+      notes: [],
+    },
+  ],
+])("%s", (_, rows, expected) => expect(answersIn(rows)).toEqual(expected))
+
+test("a phone that cannot be read does not replace the known one", () => {
+  const tables = [
+    {
+      sheet: "Sheet1",
+      rows: [
+        ["姓名", "手机"],
+        ["张伟", "1380"],
+      ],
+    },
+  ]
+  const [row] = parseSheets(tables, guessSheets(tables))
+  expect([row?.given.has("phone"), row?.given.has("name")]).toEqual([false, true])
+})

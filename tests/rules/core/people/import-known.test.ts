@@ -1,0 +1,59 @@
+import { expect, it } from "vitest"
+import type { OfficePerson } from "@/lib/core/people/rules/import/known"
+import { planImport } from "@/lib/core/people/rules/import/plan"
+import { guessSheets } from "@/lib/core/people/rules/import/sheets"
+
+const [PHONE, OTHER_PHONE] = ["13800000001", "13800000002"]
+const wang = (id: string, more: Partial<OfficePerson> = {}): OfficePerson => {
+  return { id, name: "王伟", phone: "", unit: "", post: "", sex: null, member: false, ...more }
+}
+
+/** For each row: the id of the person it is taken for, "new" or "asks". A row is unit, phone and sex. */
+function takenFor(rows: string[][], officePeople: OfficePerson[], resolutions = {}, unattended = false): string[] {
+  const cells = rows.map(([unit = "", phone = "", sex = ""]) => ["王伟", unit, phone, sex])
+  const tables = [{ sheet: "名单", rows: [["姓名", "单位", "手机", "性别"], ...cells] }]
+  const nobody = { existing: [], imported: new Map(), groups: [], kept: new Set<string>(), missingGlyphs: () => [] }
+  const plan = planImport(tables, guessSheets(tables), resolutions, { ...nobody, officePeople, unattended })
+  return plan.rows.map(({ row, problems }) =>
+    problems.some(({ code }) => code === "which_known")
+      ? "asks"
+      : (plan.create.find((created) => created.row.row === row)?.personId ?? "new"),
+  )
+}
+
+it.each<[string, string[][], OfficePerson[], string[]]>([
+  ["a bare name, one namesake", [[]], [wang("a", { phone: PHONE, unit: "县医院" })], ["a"]],
+  ["a bare name, two namesakes", [[]], [wang("a"), wang("b")], ["asks"]],
+  ["two namesakes, of whom one is a member", [[]], [wang("a"), wang("b", { member: true })], ["b"]],
+  ["the unit tells them apart", [["财政局"]], [wang("a", { unit: "县医院" }), wang("b", { unit: "财政局" })], ["b"]],
+  ["the phone tells them apart", [["", PHONE]], [wang("a"), wang("b", { phone: PHONE })], ["b"]],
+  ["another unit", [["财政局"]], [wang("a", { unit: "县医院" })], ["asks"]],
+  ["another phone", [["", PHONE]], [wang("a", { phone: OTHER_PHONE })], ["new"]],
+  [
+    "another phone in the same unit",
+    [["财政局", PHONE]],
+    [wang("a", { unit: "财政局", phone: OTHER_PHONE })],
+    ["asks"],
+  ],
+  ["another sex", [["", "", "女"]], [wang("a", { sex: "MALE" })], ["new"]],
+  ["two rows that both fit one record", [["县医院"], ["财政局"]], [wang("a")], ["asks", "asks"]],
+  [
+    "a record that another row has for certain",
+    [["县医院"], ["财政局", PHONE]],
+    [wang("a", { phone: PHONE })],
+    ["new", "a"],
+  ],
+])("%s", (_, rows, people, expected) => {
+  expect(takenFor(rows, people)).toEqual(expected)
+})
+
+it("the user's answer counts, but only for a person whom the row was offered", () => {
+  const two = [wang("a"), wang("b")]
+  expect(takenFor([[]], two, { "0:2": "b" })).toEqual(["b"])
+  expect(takenFor([[]], [wang("a")], { "0:2": "new" })).toEqual(["new"])
+  expect(takenFor([[]], two, { "0:2": "stranger" })).toEqual(["asks"])
+})
+
+it("where nobody can be asked, an unclear row is a new person and is not left out", () => {
+  expect(takenFor([[]], [wang("a"), wang("b")], {}, true)).toEqual(["new"])
+})

@@ -1,0 +1,41 @@
+import type { Material, NumberedCopy } from "@/lib/day/materials/schema"
+
+export const material = (more: Partial<Material> = {}): Material => ({
+  id: "paper",
+  eventId: "event",
+  meetingId: null,
+  number: 1,
+  title: "工作报告",
+  agendaItem: "",
+  author: "",
+  secrecy: "open",
+  form: "printed",
+  audience: [],
+  reserve: null,
+  dueOn: "",
+  leadDays: 0,
+  state: "draft",
+  version: 1,
+  readable: false,
+  readUntil: null,
+  revision: 0,
+  readerIds: [],
+  collectorIds: [],
+  versions: [],
+  copies: [],
+  ...more,
+})
+
+export const numberedCopy = (number: number, more: Partial<NumberedCopy> = {}): NumberedCopy => ({
+  number,
+  version: 1,
+  holderId: null,
+  holderName: "王伟",
+  outAt: null,
+  backAt: null,
+  broughtBy: "",
+  backDoor: "",
+  signedBy: "",
+  signedReason: "",
+  ...more,
+})

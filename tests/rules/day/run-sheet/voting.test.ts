@@ -1,0 +1,101 @@
+import { expect, test } from "vitest"
+import { draftSteps } from "@/lib/day/run-sheet/rules/edit"
+import { shownSteps } from "@/lib/day/run-sheet/rules/fields"
+import { scriptGaps } from "@/lib/day/run-sheet/rules/gaps"
+import { runContent } from "@/lib/day/run-sheet/schema"
+import { spokenRounds } from "@/lib/day/votes/rules/spoken"
+import type { KeptElection } from "@/lib/day/votes/schema/election"
+import type { SpokenVoting } from "@/lib/day/votes/schema/spoken"
+import { cleanEvent, meeting as meetingOf, NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { CHINESE_VOTES, confirmedElection, NINETY_IN, plainElection } from "@/tests/support/elections"
+
+/** The script of a plenary with this agenda: what is said in the steps of each title, and its gaps. */
+function scriptOf(titles: string[], elections: KeptElection[] = [], votes: SpokenVoting["votes"] = []) {
+  const agenda = titles.map((title) => ({ title, minutes: 60, speaker: "" }))
+  const meeting = { ...meetingOf("p0", "第三次全体会议", "PLENARY", NINE), agenda }
+  const ground = {
+    ...cleanEvent(),
+    meeting,
+    rostrum: [],
+    voting: { votes, rounds: spokenRounds(elections, CHINESE_VOTES) },
+  }
+  let ids = 0
+  const sheet = runContent.parse({ steps: draftSteps("election", meeting, () => `step-${ids++}`) })
+  const steps = shownSteps(sheet, ground)
+  return {
+    said: (title: string) => steps.filter((step) => step.title === title).map(({ script }) => script),
+    gaps: scriptGaps(sheet, ground).map(({ key, mendedAt }) => `${key} ${mendedAt}`),
+  }
+}
+const TIE = confirmedElection({ 甲: 70, 乙: 55, 丙: 55 })
+const holding = (words: string) => expect.stringContaining(words)
+
+test("an election fills its own names and figures in, round by round, past an annulled one", () => {
+  const annulled = plainElection({}, { id: "void", followsId: TIE.id, number: 2, state: "annulled" })
+  const runOff = confirmedElection(
+    { 乙: 38, 丙: 43 },
+    { round: "runOff", seats: 1 },
+    { id: "last", followsId: "void", number: 3 },
+  )
+  const { said, gaps } = scriptOf(["选举副县长"], [TIE, annulled, runOff])
+  expect(said("通过监票人名单")).toEqual([holding("建议由丁香担任总监票人，罗雪担任监票人。")])
+  expect(said("分发选票")).toEqual([holding("副县长应选2名，候选人3名，以姓氏笔画为序是：甲、乙、丙。")])
+  expect(said("写票")).toEqual([holding("多于2名的无效")])
+  expect(said("清点选票")).toEqual([holding("发出选票90张，收回选票90张")])
+  expect(said("宣布选举结果")).toEqual([holding("甲当选为副县长。\n乙、丙得票相等")])
+  expect(said("后续投票")[0]).toMatch(
+    /^（第3轮，再次投票）\n第2轮投票已作废。\n现在进行大会选举第3轮投票。.*得票多的当选.*丙当选为副县长。$/s,
+  )
+  expect(said("宪法宣誓")[0]).toMatch(/请甲、丙到宣誓台前就位.*请甲领誓/s)
+  expect(gaps).toEqual([])
+})
+
+test("names no candidate before the lists are approved, and no votes before they are confirmed", () => {
+  expect(scriptOf(["选举"], [{ ...TIE, state: "draft" }]).said("分发选票")[0]).not.toContain("甲")
+  expect(scriptOf(["选举"], [{ ...TIE, state: "issued" }]).said("宣布选举结果")[0]).not.toMatch(/70|当选/)
+})
+
+test("each of two items has its own election, and neither a deputy nor a chief procurator takes the oath", () => {
+  const single = (name: string, id: string) =>
+    confirmedElection({ [name]: 80 }, { id, office: "chief", seats: 1 }, { id })
+  const elections = [single("甲", "市人大代表"), single("乙", "县长"), single("丙", "县人民检察院检察长")]
+  const { said } = scriptOf(["选举县长和县人民检察院检察长", "补选市人大代表"], elections)
+  expect(said("宣布选举结果").map((text) => text.match(/.(?=当选)/g))).toEqual([["乙", "丙"], ["甲"]])
+  expect(said("宪法宣誓")).toEqual([holding("请乙宣誓。")])
+})
+
+test("a vote is read at the item of its name, and never at another", () => {
+  const votes = [
+    { title: "《大会选举办法》（草案）", result: "赞成90票" },
+    { title: "关于预算的决议", result: "赞成80票" },
+  ]
+  const { said } = scriptOf(["表决大会选举办法", "表决各项决议", "通过议程"], [], votes)
+  expect(said("表决大会选举办法")[0]).toMatch(/\n赞成90票$/)
+  expect(said("表决各项决议")[0]).toMatch(/请放下。\n关于预算的决议：赞成80票$/)
+  expect(said("通过议程")).toEqual([holding("赞成＿＿＿票")])
+})
+
+test.each<[string[], KeptElection[], string]>([
+  [[], [], "gap.noAgenda agenda"],
+  [["听取政府工作报告"], [], "gap.open step"],
+  [["选举县长"], [], "gap.noElection elections"],
+  [["选举县长"], [plainElection({}, { state: "draft" })], "gap.electionDraft elections"],
+  [["其他"], [TIE], "gap.electionNotOnAgenda agenda"],
+])("the agenda %j leaves a gap (%#)", (titles, elections, gap) => {
+  expect(scriptOf(titles, elections).gaps).toEqual([gap])
+})
+
+test("a void round is not counted, and the round after it says why it is held", () => {
+  const issued = plainElection({ candidates: ["甲"] }, { id: "void", state: "issued", figures: NINETY_IN })
+  const spoilt = { ...issued, setup: { ...issued.setup, returned: { 1: 91 } } }
+  const first = scriptOf(["选举"], [spoilt])
+  expect(first.said("分发选票")).toEqual([holding("候选人1名：甲。")])
+  expect([...first.said("计票"), ...first.said("宣布选举结果")].join()).not.toMatch(/请计票人|报告计票结果|宣布词/)
+  const later = scriptOf(["选举"], [TIE, { ...spoilt, followsId: TIE.id, number: 2 }]).said("后续投票")[0]
+  expect(later).toMatch(/本次投票无效.*作废/s)
+  expect(later).not.toMatch(/请计票人|计票完毕/)
+  const again = plainElection({}, { followsId: "void", number: 2 })
+  expect(scriptOf(["选举"], [{ ...spoilt, state: "annulled" }, again]).said("分发选票")).toEqual([
+    holding("第1轮投票收回的选票多于发出的选票，投票无效。"),
+  ])
+})

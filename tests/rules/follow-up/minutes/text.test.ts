@@ -1,0 +1,157 @@
+import fc from "fast-check"
+import { describe, expect, test } from "vitest"
+import { compared } from "@/lib/follow-up/minutes/rules/compare"
+import { changesBetween, charactersLost, editBetween, withChanges } from "@/lib/follow-up/minutes/rules/merge"
+import { sentenceAround } from "@/lib/follow-up/minutes/rules/sentence"
+import { speakersIn } from "@/lib/follow-up/minutes/rules/speakers"
+import { isSameSeries, itemOfVote, listsOf } from "@/lib/follow-up/minutes/rules/start"
+import type { Block } from "@/lib/follow-up/minutes/schema/text"
+
+/** "a:text" is the paragraph a. */
+const text = (...lines: string[]): Block[] =>
+  lines.map((line) => ({ id: line.slice(0, 1), kind: "text", text: line.slice(2) }))
+const merged = (base: Block[], theirs: Block[], ours: Block[]): string[] =>
+  withChanges(theirs, changesBetween(base, ours)).map((block) =>
+    block.kind === "clash" ? `!${block.text}` : block.text,
+  )
+
+const anyText = fc.uniqueArray(
+  fc.record({
+    id: fc.constantFrom(..."abcdef"),
+    kind: fc.constantFrom("text", "decision"),
+    text: fc.stringOf(fc.constantFrom(..."甲乙，。𠮷𠮸"), { minLength: 1 }),
+  }),
+  { selector: ({ id }) => id },
+)
+
+describe("two writers", () => {
+  test.each([
+    ["add paragraphs to an empty item", [], ["a:甲"], ["b:乙"], ["甲", "乙"]],
+    ["edit different paragraphs", ["a:一", "b:二"], ["a:一甲", "b:二"], ["a:一", "b:二乙"], ["一甲", "二乙"]],
+    ["edit both ends of one paragraph", ["a:同意报告"], ["a:原则同意报告"], ["a:同意报告。"], ["原则同意报告。"]],
+    ["write on at the same place", ["a:一"], ["a:一甲"], ["a:一乙"], ["一甲乙"]],
+    ["rewrite the same words", ["a:三月完成"], ["a:四月完成"], ["a:五月完成"], ["四月完成", "!五月完成"]],
+    ["delete what the other edits", ["a:一"], ["a:一甲"], [], ["一甲"]],
+    ["edit what the other deletes", ["a:一", "b:二"], ["b:二"], ["a:一乙", "b:二"], ["一乙", "二"]],
+    ["are one writer, whose typing arrives twice", [], ["a:会议"], ["a:会议认为"], ["会议认为"]],
+  ])("%s", (_, base, theirs, ours, expected) => {
+    expect(merged(text(...base), text(...theirs), text(...ours))).toEqual(expected)
+  })
+
+  test("a writer who has not seen a clash writes on in their own wording", () => {
+    const [base, theirs, ours] = [text("a:三月完成"), text("a:四月完成"), text("a:五月办结")]
+    const stored = withChanges(theirs, changesBetween(base, ours))
+    expect(merged(ours, stored, text("a:六月办结"))).toEqual(["四月完成", "!六月办结"])
+  })
+
+  test("the changes between any two texts turn the one into the other, and a comparison holds both", () => {
+    fc.assert(
+      fc.property(anyText, anyText, (was, is) => {
+        expect(withChanges(was, changesBetween(was, is))).toEqual(is)
+        const without = (how: string) =>
+          compared(was, is)
+            .map(({ pieces }) => pieces.flatMap((piece) => (piece.how === how ? [] : piece.text)).join(""))
+            .filter(Boolean)
+        expect([without("added"), without("removed")]).toEqual(
+          [was, is].map((blocks) => blocks.map((block) => block.text)),
+        )
+      }),
+      { seed: 1, numRuns: 300 },
+    )
+  })
+
+  test("whatever both insert, wherever, is in the merged text", () => {
+    const marked = (blocks: Block[], mark: string, nth: number, at: number): Block[] =>
+      blocks.map((block, index) =>
+        index === nth % blocks.length ? { ...block, text: [...block.text].toSpliced(at, 1, mark).join("") } : block,
+      )
+    const place = fc.nat(6)
+    fc.assert(
+      fc.property(
+        anyText.filter(({ length }) => length > 0),
+        place,
+        place,
+        place,
+        place,
+        (base, a, b, c, d) => {
+          const all = merged(base, marked(base, "X", a, b), marked(base, "Y", c, d)).join("")
+          expect([all.includes("X"), all.includes("Y"), /\p{Cs}/u.test(all)]).toEqual([true, true, false])
+        },
+      ),
+      { seed: 2, numRuns: 300 },
+    )
+  })
+
+  test("a rare character is replaced whole, and only removed characters count as lost", () => {
+    expect(editBetween("王𠮷", "王𠮸")).toEqual({ from: 1, to: 3, text: "𠮸" })
+    expect(charactersLost(text("a:一二三", "b:四五"), text("a:一二三六", "c:七"))).toBe(2)
+  })
+})
+
+test.each([
+  ["会议同意。请财政局办理。散会", 7, "请财政局办理。"],
+  ["会议同意。请财政局办理。", 12, "请财政局办理。"],
+  ["会议同意。请财政局办理", 11, "请财政局办理"],
+  ["预算3.5亿元。他说：“好。”其他", 2, "预算3.5亿元。"],
+  ["他说：“好。”其他", 0, "他说：“好。”"],
+])("the sentence of %s at %i", (paragraph, cursor, sentence) => {
+  const { from, to } = sentenceAround(paragraph, cursor)
+  expect(paragraph.slice(from, to)).toBe(sentence)
+})
+
+test.each([
+  ["张三：赞成。", ["张三"], []],
+  ["张 三代表说，要修路。", ["张三"], []],
+  ["张三、李四等代表建议：修路。", ["张三", "李四"], []],
+  ["王伟(东山)：赞成。", ["王伟（东山）"], []],
+  ["王伟：赞成。", ["王伟（城关）"], []],
+  ["李萌：赞成。", [], ["李萌"]],
+  ["赵六代表说：赞成。", [], ["赵六"]],
+  ["会议认为，张三的意见很好。", [], []],
+  ["部分代表建议，修路。", [], []],
+])("who speaks in %s", (paragraph, speakers, unknown) => {
+  const people = ["张三", "李四", "王伟（城关）", "王伟（东山）", "李萌（男）", "李萌（女）"].map((name) => ({
+    id: name,
+    name,
+    isNear: name.includes("城关"),
+  }))
+  const found = speakersIn([paragraph], people)
+  expect([found.speakers.map(({ id }) => id), found.unknown]).toEqual([speakers, unknown])
+})
+
+test("a vote stands under the item that shares its subject, or under none", () => {
+  const items = [{ title: "听取和审议关于养老服务情况的报告" }, { title: "听取和审议关于乡村振兴情况的报告" }]
+  expect(["关于乡村振兴情况报告的审议意见", "关于预算情况的报告"].map((title) => itemOfVote(title, items))).toEqual([
+    items[1],
+    undefined,
+  ])
+})
+
+test("guests who came are observers, and a long list is a figure", () => {
+  const deputies = Array.from(
+    { length: 101 },
+    (_, at) => ({ name: `代表${at}`, category: "DEPUTY", was: "there" }) as const,
+  )
+  const others = [
+    { name: "甲", category: "DEPUTY", was: "excused" },
+    { name: "乙", category: "OBSERVER", was: "there" },
+    { name: "丙", category: "OBSERVER", was: "missing" },
+  ] as const
+  expect(listsOf([...deputies, ...others])).toEqual({
+    present: "101人（名单另存）",
+    leave: "甲",
+    absent: "",
+    observers: "乙",
+  })
+})
+
+test.each([
+  ["第3次主任会议", "a", "专题会", "a", true],
+  ["第3次主任会议", "a", "第4次主任会议", "b", false],
+  ["2026年第十二次党组会", null, "2027年第一次党组会", null, true],
+  ["第3次党组会", null, "第4次办公会", null, false],
+])("%s of %s and %s of %s are a series: %s", (title, bodyId, other, otherBody, expected) => {
+  expect(isSameSeries({ title, bodyId, isSmall: true }, { title: other, bodyId: otherBody, isSmall: true })).toBe(
+    expected,
+  )
+})

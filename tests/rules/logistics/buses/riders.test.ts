@@ -1,0 +1,115 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { changedRides } from "@/lib/logistics/buses/rules/changes"
+import { spansInUse } from "@/lib/logistics/buses/rules/holds"
+import { offersFor } from "@/lib/logistics/buses/rules/offers"
+import { proposeRiders, splitParties } from "@/lib/logistics/buses/rules/propose"
+import { absentRiders, shuttlesOf, withSeats } from "@/lib/logistics/buses/rules/shuttles"
+import type { BusContext, BusPlan } from "@/lib/logistics/buses/schema"
+import { person } from "@/tests/support/plain"
+import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { bus, contextOf, onLeave, run } from "./ground"
+
+const WISH = { anew: false, lodgedOnly: false }
+const planOf = (seats: readonly number[]): BusPlan => {
+  const buses = seats.map((count, at) => bus(`b${at}`, count))
+  return { buses, runs: buses.map(({ id }) => run(id)), seats: [] }
+}
+const sharedOut = (plan: BusPlan, context: BusContext) => withSeats(plan, proposeRiders(plan, context, WISH, 0).put)
+const ridersOf = (plan: BusPlan, context: BusContext) => shuttlesOf(plan, context)[0].runs.map(({ riders }) => riders)
+
+/** A second opinion: tries every bus for every delegation. */
+const canStayWhole = ([size, ...rest]: readonly number[], free: readonly number[]): boolean =>
+  size === undefined || free.some((left, at) => left >= size && canStayWhole(rest, free.with(at, left - size)))
+
+test("no bus is overfull, no seat is left while somebody has none, and nobody is split who could stay together", () => {
+  const reached = { whole: 0, split: 0, short: 0 }
+  const sizes = fc.array(fc.integer({ min: 1, max: 14 }), { minLength: 1, maxLength: 7 })
+  const seats = fc.array(fc.integer({ min: 5, max: 20 }), { minLength: 1, maxLength: 4 })
+  fc.assert(
+    fc.property(sizes, seats, (delegations, buses) => {
+      const context = contextOf(delegations)
+      const { shuttles } = proposeRiders(planOf(buses), context, WISH, 0)
+      const [{ runs, withoutBus }] = shuttles
+      const lacking = Math.max(0, context.participants.length - buses.reduce((a, b) => a + b))
+      expect(runs.filter(({ riders, bus }) => riders.length > bus.seats)).toEqual([])
+      expect(withoutBus).toHaveLength(lacking)
+      const isPossible = canStayWhole(delegations, buses)
+      if (isPossible) expect(splitParties(shuttles, context)).toEqual([])
+      reached[isPossible ? "whole" : lacking > 0 ? "short" : "split"] += 1
+    }),
+    { seed: 31, numRuns: 400 },
+  )
+  expect(Math.min(...Object.values(reached))).toBeGreaterThan(10)
+})
+
+test("guests board at their hotel, and those without a bed can be left to make their own way", () => {
+  const hotels = new Map([
+    ["g0-0", "东湖宾馆"],
+    ["g0-1", "云溪宾馆"],
+  ])
+  const plan = { ...planOf([9, 9]), buses: [bus("b0", 9), bus("b1", 9, { stop: "东湖宾馆南门" })] }
+  const [{ runs, ownWay }] = proposeRiders(plan, contextOf([3], { hotels }), { ...WISH, lodgedOnly: true }, 0).shuttles
+  expect([runs.map(({ riders }) => riders), ownWay]).toEqual([[["g0-1"], ["g0-0"]], ["g0-2"]])
+})
+
+test("a delegation stays together although only some of it have a bed", () => {
+  const context = contextOf([4], { hotels: new Map([["g0-0", "云溪宾馆"]]) })
+  expect(ridersOf(sharedOut(planOf([9, 9]), context), context).map(({ length }) => length)).toEqual([4, 0])
+})
+
+test("where only one bus runs, those of the other get a seat on it for that meeting alone", () => {
+  const scopes = [{ role: "ATTEND", kind: "GROUP", ref: "g1", participationId: null }]
+  const meetings = [
+    meeting("opening", "开幕会", "PLENARY", NINE),
+    { ...meeting("small", "座谈", "OTHER", NINE + 300), scopes },
+  ]
+  const context = contextOf([3, 2], { meetings })
+  const plan = planOf([4, 3])
+  const { put, shuttles } = proposeRiders({ ...plan, runs: [...plan.runs, run("b0", "small")] }, context, WISH, 0)
+  expect(
+    put.filter(({ participationId }) => participationId === "g1-0").map(({ meetingId, busId }) => [meetingId, busId]),
+  ).toEqual([
+    [null, "b1"],
+    ["small", "b0"],
+  ])
+  expect(shuttles.flatMap(({ withoutBus }) => withoutBus)).toEqual([])
+})
+
+test("leave frees a seat, the substitute is offered it first, and only leave from everything leaves it behind", () => {
+  const context = contextOf([2, 2])
+  const plan = sharedOut(planOf([3, 3]), context)
+  const [[absent]] = ridersOf(plan, context)
+  const participants = [...context.participants, person("instead", { standsForId: absent })]
+  const after = { ...context, participants, presence: onLeave(absent, undefined, "instead") }
+  const shuttles = shuttlesOf(plan, after)
+  expect(shuttles[0].withoutBus).toEqual(["instead"])
+  expect(offersFor("instead", plan, shuttles, after).map(({ key }) => key)).toEqual(["b0", "b1", "ownWay"])
+  expect(absentRiders(plan, shuttles, after.presence)).toEqual([absent])
+  expect(absentRiders(plan, shuttles, onLeave(absent, { meetingId: "other", from: null, to: null }))).toEqual([])
+})
+
+test("a changed or lost ride is news for its riders, and a first one is not", () => {
+  const context = contextOf([1])
+  const plan = sharedOut(planOf([2]), context)
+  const news = (before: BusPlan, after: BusPlan) =>
+    [...changedRides(shuttlesOf(before, context), shuttlesOf(after, context), 0).values()].map(({ gained, lost }) =>
+      [gained, lost].map((rides) => rides.map(({ leg }) => leg)),
+    )
+  expect(news(planOf([2]), plan)).toEqual([])
+  expect(news(plan, { ...plan, runs: [run("b0", "opening", { before: 50, after: null })] })).toEqual([
+    [["out"], ["back"]],
+  ])
+})
+
+test("a vehicle is in use from its departure to its return, and runs that overlap make one span", () => {
+  const meetings = [0, 60, 400].map((after, at) => meeting(`m${at}`, "会", "OTHER", NINE + after))
+  const spans = spansInUse(
+    meetings.map(({ id }) => run("b0", id)),
+    meetings,
+  )
+  expect(spans.map(({ from, to }) => [from - NINE, to - NINE])).toEqual([
+    [-45, 145],
+    [355, 485],
+  ])
+})

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest"
+import { hallDrawing, seatMark, seatWay } from "@/lib/session/itineraries/rules/mini-map"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription } from "@/lib/core/venues/schema"
+
+const numbering = { scheme: "left-to-right" } as const
+const rows = (count: number) =>
+  Array.from({ length: count }, (_, row) => ({ label: String(row + 1), blocks: [4, 6, 4] }))
+const description: HallDescription = {
+  name: "大礼堂",
+  stage: { name: "主席台", rows: [{ label: "1", blocks: [5] }], numbering },
+  sections: [
+    { name: "池座", rows: rows(8), numbering, doors: ["西门@2", "东门@6"] },
+    { name: "二楼", floor: 2, rows: rows(3), numbering, doors: ["<南>门@1"] },
+  ],
+}
+const hall = hallGeometry(description)
+
+test("the way to every seat begins at its nearest door, ends at its mark, and never leaves the drawing", () => {
+  let walked = 0
+  for (const seat of hall.seats) {
+    const way = seatWay(hall, seat.id)
+    if (seat.area === "stage") {
+      expect(way).toEqual([])
+      continue
+    }
+    const mark = seatMark(hall, seat.id)
+    expect(way.at(-1)).toEqual([mark?.left, mark?.top])
+    // Along walls, aisles and rows, never across.
+    for (const [index, [left, top]] of way.entries()) {
+      const before = way[index - 1]
+      if (before) expect(before[0] === left || before[1] === top).toBe(true)
+      for (const place of [left, top]) expect(place >= 0 && place <= 100, `${seat.id} ${place}`).toBe(true)
+    }
+    walked++
+  }
+  expect(walked).toBe(8 * 14 + 3 * 14)
+})
+
+test("the large drawing names seats, rows and doors of its floor, as text", () => {
+  const plan = hallDrawing(hall, "1", true)
+  expect(plan).toContain("&lt;南&gt;门")
+  expect(plan).not.toContain("西门")
+  expect(hallDrawing(hall, "0", true).match(/<text/g)?.length).toBeGreaterThan(8 * 14)
+  expect(hallDrawing(hall, "0")).not.toContain("<text")
+})

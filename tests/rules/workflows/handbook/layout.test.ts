@@ -1,0 +1,82 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { ems } from "@/lib/session/documents/rules/fit"
+import { imposed } from "@/lib/workflows/handbook/rules/booklet"
+import { correctionsSince } from "@/lib/workflows/handbook/rules/erratum"
+import { AREA, emsIn, layOut } from "@/lib/workflows/handbook/rules/layout"
+import { wrapped } from "@/lib/workflows/handbook/rules/wrap"
+
+test.each([
+  ["县人民医院内科主任", 5, ["县人民医院", "内科主任"]],
+  ["请按时入场，对号入座。", 5, ["请按时入", "场，对号入", "座。"]],
+  ["会议室（二楼）", 4, ["会议室", "（二楼）"]],
+  ["Head of the county hospital", 8, ["Head of the", "county hospital"]],
+  ["上午\n下午", 9, ["上午", "下午"]],
+])("%j in %d ems", (text, width, lines) => expect(wrapped(text, width)).toEqual(lines))
+
+test("every cell is printed whole, inside its column and the page, on the page that its row names", () => {
+  const cell = fc.stringOf(fc.constantFrom(..."甲乙丙，（）aW1"), { maxLength: 150, size: "max" })
+  const table = fc.record({
+    abreast: fc.integer({ min: 1, max: 3 }),
+    cells: fc.array(cell, { minLength: 1, maxLength: 60, size: "max" }),
+  })
+  fc.assert(
+    fc.property(fc.array(table, { minLength: 1, maxLength: 3 }), (given) => {
+      const tables = given.map(({ abreast, cells }, at) => ({
+        title: "表",
+        abreast,
+        columns: [
+          ["号", 2],
+          ["文", 3],
+        ] as const,
+        rows: cells.map((text, row) => ({ key: `${at}-${row}`, cells: [`${at}-${row}`, text] })),
+      }))
+      const { pages, rows } = layOut([{ key: "part", order: 1, title: "部分", tables }], 3)
+      const body = pages.flatMap(({ runs }) => runs.filter(({ look }) => !look))
+      const written = body.flatMap(({ lines }) => lines.filter((line) => !line.includes("-")))
+      expect(written.join("")).toBe(given.flatMap(({ cells }) => cells).join(""))
+      for (const { x, y, width, size, lines } of body) {
+        expect(y + lines.length * AREA.pitch).toBeLessThan(AREA.top + (AREA.lines + 0.01) * AREA.pitch)
+        expect(x + width).toBeLessThan(AREA.left + AREA.width + 0.01)
+        expect(Math.max(...lines.map((line) => ems(line)))).toBeLessThanOrEqual(emsIn(width, size))
+      }
+      for (const { key, page } of rows)
+        expect(pages[page - 3]?.runs.flatMap(({ lines }) => lines)).toContain(key.slice(5))
+    }),
+    { seed: 7, numRuns: 25, endOnFailure: true },
+  )
+})
+
+test("folded sheets read in order, and a thick handbook is folded in gatherings", () => {
+  const numbers = (count: number) => Array.from({ length: count }, (_, at) => at + 1)
+  expect(imposed(numbers(6))).toEqual([
+    [null, 1],
+    [2, null],
+    [6, 3],
+    [4, 5],
+  ])
+  const thick = imposed(numbers(70))
+  expect([thick[0], thick[16], thick[32]]).toEqual([
+    [32, 1],
+    [64, 33],
+    [null, 65],
+  ])
+  expect(
+    thick
+      .flat()
+      .filter(Boolean)
+      .sort((a, b) => a - b),
+  ).toEqual(numbers(70))
+})
+
+test("an erratum names the pages of the printed handbook", () => {
+  const row = (key: string, page: number, text = key) => ({ key, page, text })
+  const printed = [row("lists a", 4), row("lists b", 5), row("seats a", 6, "1排"), row("seats b", 7)]
+  const now = [row("lists b", 4), row("lists c", 4), row("seats c", 5), row("seats a", 5, "2排"), row("seats b", 5)]
+  expect(correctionsSince(printed, now).map(({ page, was, is }) => [page, was, is])).toEqual([
+    [4, "lists a", ""],
+    [5, "", "lists c"],
+    [6, "", "seats c"],
+    [6, "1排", "2排"],
+  ])
+})

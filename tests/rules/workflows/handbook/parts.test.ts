@@ -1,0 +1,50 @@
+import { expect, test } from "vitest"
+import { planParts } from "@/lib/workflows/handbook/rules/parts"
+import { wordsFor } from "@/lib/platform/messages"
+import { bigHall, meeting, person, planOf } from "@/tests/support/paper-plan"
+
+const people = [
+  person("a", "丁一"),
+  person("b", "王二", { duty: "副团长" }),
+  person("c", "张三"),
+  person("d", "赵四", { duty: "团长" }),
+  person("e", "韩五"),
+]
+const plan = planOf(people, bigHall(2, 8))
+/** Who sits on the first five seats at each plenary. */
+const orders = { 预备: "abcde", 开幕: "bcdea", 二次: "bcdea", 闭幕: "cbdea" }
+const meetings = Object.keys(orders).map((title, at) =>
+  meeting(title, title, {
+    kind: "PLENARY",
+    startsAt: `2027-01-1${at + 2}T01:00:00Z`,
+    endsAt: `2027-01-1${at + 2}T02:00:00Z`,
+  }),
+)
+const seating = Object.entries(orders).map(([meetingId, order]) => ({
+  meetingId,
+  hallId: "hall",
+  seats: plan.seating[0].seats.map((seat, at) => ({ ...seat, participationId: order[at] })),
+}))
+const locale = "zh-CN" as const
+const paper = {
+  plan: { ...plan, meetings, seating },
+  version: 1,
+  now: new Date(0),
+  locale,
+  t: wordsFor(locale, "documents"),
+}
+const tablesOf = (part: string) =>
+  planParts(paper, wordsFor(locale, "handbook"), "DEPUTY", "")
+    .find(({ key }) => key === part)
+    ?.tables.map(({ title, rows }) => [title, rows.map(({ cells }) => cells[0]).join()])
+
+test("seats are listed in full only when most of them differ from the last full list", () =>
+  expect(tablesOf("seats")).toEqual([
+    ["预备", "丁一,王二,张三,赵四,韩五"],
+    ["开幕", "丁一,王二,张三,赵四,韩五"],
+    ["二次", "座次同开幕。"],
+    ["闭幕（其余同开幕）", "王二,张三"],
+  ]))
+
+test("a list begins with the head and the deputy head", () =>
+  expect(tablesOf("lists")?.[0][1]).toBe("赵四,王二,丁一,张三,韩五"))

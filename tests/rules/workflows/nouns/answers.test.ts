@@ -1,0 +1,50 @@
+import { readdirSync, readFileSync } from "node:fs"
+import { expect, test } from "vitest"
+import { FLOORS } from "@/tests/support/architecture/place"
+
+const read = (file: string): string => readFileSync(file, "utf8")
+
+/** What a module exports when it answers the question of a list. */
+const EXPORTS = {
+  "after-restore": "afterRestore",
+  archive: "archivePart",
+  calendar: "calendar",
+  coverage: "coverage",
+  handbook: "handbookParts",
+  installation: "installation",
+  jobs: "jobs",
+  "meeting-lines": "meetingLines",
+  "meeting-state": "stillOpen",
+  "on-change": "onChange",
+  "person-lines": "lines",
+  "personal-copy": "personalCopy",
+  search: "search",
+  turn: "turn",
+  waiting: "waiting",
+}
+
+const nouns = FLOORS.slice(0, FLOORS.indexOf("undo") + 1)
+const modules = nouns.flatMap((noun) =>
+  readdirSync(`lib/${noun}`, { recursive: true, encoding: "utf8" })
+    .filter((file) => /^(?:queries|store)\b.*\.ts$/.test(file))
+    .map((file) => ({ noun, path: `@/lib/${noun}/${file.replace(/\.ts$/, "")}`, text: read(`lib/${noun}/${file}`) })),
+)
+
+test("every list of answers is known here", () => {
+  expect(readdirSync("lib/workflows/nouns/answers").sort()).toEqual(
+    Object.keys(EXPORTS)
+      .map((list) => `${list}.ts`)
+      .sort(),
+  )
+})
+
+test.each(Object.entries(EXPORTS))("the list %s has every module that exports %s", (list, name) => {
+  const exported = new RegExp(`^export (?:const|(?:async )?function) ${name}\\b`, "m")
+  const answering = modules.filter(({ text }) => exported.test(text))
+  const text = read(`lib/workflows/nouns/answers/${list}.ts`)
+  const imported = [...text.matchAll(/^import (?!type).* from "(.+)"$/gm)].map(([, path]) => path)
+  expect(imported.sort()).toEqual(answering.map(({ path }) => path).sort())
+  // Steps are taken back by their area. Every other list is by noun, and stored records rely on those names and their order.
+  if (list !== "turn")
+    expect([...text.matchAll(/^ {2}"?([\w-]+)/gm)].map(([, key]) => key)).toEqual(answering.map(({ noun }) => noun))
+})

@@ -1,0 +1,211 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { workingDay } from "@/lib/core/office/rules/working-day"
+import { wordsFor } from "@/lib/platform/messages"
+import { type Branch, periodAround, treeOf } from "@/lib/workflows/year/rules/periods"
+import { type Ground, type PlannedBody, proposeYear } from "@/lib/workflows/year/rules/propose"
+import { isUsualBreak, rhythmOf } from "@/lib/workflows/year/rules/rhythm"
+import { type EventFact, type Happenings, standingLines } from "@/lib/workflows/year/rules/standing"
+import { monthsWithoutMeeting, plannedTime, type Surroundings, warningsOf } from "@/lib/workflows/year/rules/warnings"
+import { type Line, lineFields, SPANS } from "@/lib/workflows/year/schema"
+
+const TODAY = "2026-03-01"
+const line = (given: Partial<Line> = {}): Line => ({
+  ...lineFields.parse({ kind: "meeting", span: "day", day: "2026-04-15", title: "常委会会议", bodyId: "standing" }),
+  id: "line",
+  year: 2026,
+  parentId: null,
+  source: "hand",
+  origin: null,
+  madeEventId: "",
+  madeRoundId: "",
+  doneOn: "",
+  result: "",
+  revision: 0,
+  ...given,
+})
+const event = (given: Partial<EventFact> = {}): EventFact => ({
+  id: "event",
+  what: "event",
+  name: "第九次会议",
+  title: "第九次会议",
+  href: "/",
+  day: "2026-04-20",
+  lastDay: given.day ?? "2026-04-20",
+  state: "arranged",
+  isSession: false,
+  bodyId: "standing",
+  agenda: [],
+  ...given,
+})
+const standing = (lines: Line[], happened: Partial<Happenings> = {}) =>
+  standingLines(lines, { today: TODAY, events: [], rounds: [], items: [], ...happened })
+const item = (state: EventFact["state"]) => ({ ...event({ id: state, state }), what: "item" as const, lineId: "line" })
+
+test.each<[string, Partial<Line>, Partial<Happenings>, string]>([
+  ["nothing has happened", {}, {}, "planned"],
+  ["its day has passed", {}, { today: "2026-04-16" }, "overdue"],
+  ["its body meets later that month", {}, { today: "2026-04-16", events: [event()] }, "arranged"],
+  ["that meeting is over", {}, { events: [event({ state: "done" })] }, "done"],
+  ["its body meets in another month", {}, { events: [event({ day: "2026-05-02" })] }, "planned"],
+  ["its own meeting moved there", { madeEventId: "event" }, { events: [event({ day: "2026-05-02" })] }, "arranged"],
+  ["its meeting was cancelled", { madeEventId: "event" }, { events: [event({ state: "calledOff" })] }, "calledOff"],
+  [
+    "another took its place",
+    { madeEventId: "event" },
+    { events: [event({ state: "calledOff" }), event({ id: "new" })] },
+    "arranged",
+  ],
+  ["its meeting was deleted", { madeEventId: "gone" }, {}, "planned"],
+  [
+    "a topic of the law was heard",
+    { kind: "topic", origin: "law accounts" },
+    { events: [event({ state: "done", agenda: ["批准2025年县级决算"] })] },
+    "done",
+  ],
+  [
+    "a topic was not on the agenda",
+    { kind: "topic", origin: "law accounts" },
+    { events: [event({ state: "done" })] },
+    "planned",
+  ],
+  ["its item was withdrawn and another closed", { kind: "work" }, { items: [item("calledOff"), item("done")] }, "done"],
+])("a line stands as it should when %s", (_, given, happened, state) => {
+  expect(standing([line(given)], happened)[0]?.state).toBe(state)
+})
+
+test("one meeting settles the nearer of two lines, and a point is done when its lines are", () => {
+  const lines = [
+    line({ day: "2026-04-02" }),
+    line({ id: "late", parentId: "point" }),
+    line({ id: "point", kind: "work", span: "year" }),
+  ]
+  expect(standing(lines, { events: [event({ state: "done" })] }).map(({ state }) => state)).toEqual([
+    "planned",
+    "done",
+    "done",
+  ])
+})
+
+test("every line stands exactly once in the tree of its year, at any depth", () => {
+  const some = fc.record({
+    span: fc.constantFrom(...SPANS),
+    offset: fc.nat(364),
+    days: fc.integer({ min: 1, max: 31 }),
+  })
+  const all = (branch: Branch<Line>): string[] => [...branch.own.map(({ id }) => id), ...branch.parts.flatMap(all)]
+  const property = fc.property(fc.array(some, { minLength: 1 }), fc.constantFrom(...SPANS), (drawn, leaves) => {
+    const lines = standing(
+      drawn.map(({ offset, ...given }, at) => line({ ...given, id: `${at}`, day: dayAfter("2026-01-01", offset) })),
+    )
+    expect(all(treeOf(periodAround("year", TODAY), lines, leaves)).sort()).toEqual(lines.map(({ id }) => id).sort())
+  })
+  fc.assert(property, { seed: 1, numRuns: 40, endOnFailure: true })
+})
+
+test("a rhythm follows past meetings, but a standing committee never meets less often than the law allows", () => {
+  const quarterly = ["2025-03-10", "2025-06-12", "2025-09-11", "2025-12-09"]
+  expect(rhythmOf("committee", quarterly)).toMatchObject({ everyMonths: 3, firstMonth: 3, date: 11 })
+  expect(rhythmOf("standing", quarterly).everyMonths).toBe(2)
+  expect(rhythmOf("list", quarterly.slice(2)).everyMonths).toBe(0)
+})
+
+test("the long holidays are expected where they usually lie", () => {
+  // 6 February 2027 is the Spring Festival.
+  const days = ["02-04", "02-05", "02-12", "02-13", "05-05", "05-06", "09-30", "10-07", "10-08"]
+  expect(days.filter((day) => isUsualBreak(`2027-${day}`))).toEqual(["02-05", "02-12", "05-05", "10-07"])
+})
+
+const bodies: PlannedBody[] = (["congress", "standing", "chairpersons"] as const).map((kind) => ({
+  id: kind,
+  name: kind,
+  kind,
+  rhythm: rhythmOf(kind, []),
+}))
+const ground: Ground = {
+  year: 2026,
+  today: "2025-11-20",
+  bodies,
+  lines: [],
+  lastLines: [line({ kind: "work", day: "2025-10-02", title: "2025年代表培训", bodyId: "" })],
+  events: [
+    event({
+      isSession: true,
+      bodyId: "congress",
+      name: "县第十九届人民代表大会第四次会议",
+      day: "2025-02-17",
+      lastDay: "2025-02-19",
+    }),
+  ],
+  rounds: [],
+  works: (day) => workingDay(day).works,
+  t: wordsFor("zh-CN", "year"),
+}
+
+test("a proposal has the session, the rhythms, the law and last year, on working days of their own, and only once", () => {
+  const proposed = proposeYear(ground)
+  const of = (kind: string) => proposed.filter((own) => own.kind === kind)
+  // 17 February 2026 is the Spring Festival.
+  expect(of("session")).toMatchObject([{ title: "县第十九届人民代表大会第五次会议", day: "2026-02-24", days: 3 }])
+  expect(of("work")).toMatchObject([{ title: "2026年代表培训", day: "2026-10-08" }])
+  const days = of("meeting").map(({ day }) => day)
+  expect([days.length, new Set(days).size, days.filter((day) => !workingDay(day).works)]).toEqual([18, 18, []])
+  expect(proposed.find(({ origin }) => origin === "law accounts")).toMatchObject({
+    day: "2026-08-01",
+    bodyId: "standing",
+  })
+  const lines = standing(proposed.map((own) => line({ ...own, id: own.origin })))
+  expect(monthsWithoutMeeting(lines, "standing", 1)).toEqual([])
+  expect(
+    monthsWithoutMeeting(
+      lines.filter(({ origin }) => origin !== "rhythm standing 6"),
+      "standing",
+      1,
+    ),
+  ).toEqual([5])
+  expect(proposeYear({ ...ground, lines })).toEqual([])
+})
+
+const [usual = expect.unreachable()] = standing([line()])
+const around: Surroundings = {
+  today: TODAY,
+  zone: "Asia/Shanghai",
+  ownDays: {},
+  leaders: [{ personId: "wang", name: "王建国", bodyIds: ["standing"] }],
+  busy: [],
+  noticeDays: new Map([["standing", 7]]),
+}
+const busy = [{ personId: "wang", ...(plannedTime(usual, around.zone) ?? expect.unreachable()) }]
+
+test.each<[string, Partial<Line>, Partial<Surroundings>, object[]]>([
+  ["nothing", {}, {}, []],
+  ["a holiday", { day: "2026-10-01" }, {}, [{ code: "dayOff", holiday: "国庆节" }]],
+  ["a leader who is busy", {}, { busy }, [{ code: "leaderBusy", names: ["王建国"] }]],
+  ["no leader of another body", { bodyId: "other" }, { busy }, []],
+  ["nothing on the last day of notice", {}, { today: "2026-04-08" }, []],
+  ["the notice on the day after", {}, { today: "2026-04-09" }, [{ code: "noticeLate", day: "2026-04-08" }]],
+  [
+    "a session's month of notice",
+    { kind: "session" },
+    { today: "2026-03-16" },
+    [{ code: "noticeLate", day: "2026-03-15" }],
+  ],
+  [
+    "final accounts in November",
+    { kind: "topic", span: "month", day: "2026-11-01", origin: "law accounts" },
+    {},
+    [{ code: "outsideLaw" }],
+  ],
+])("a line warns of %s", (_, given, changed, warnings) => {
+  const lines = standing([line(given)])
+  expect(lines.flatMap((own) => warningsOf(own, lines, { ...around, ...changed }))).toMatchObject(warnings)
+})
+
+test("two lines that need one leader at the same time name each other", () => {
+  const lines = standing([line(), line({ id: "other", title: "座谈会", bodyId: "", from: "10:30", to: "12:00" })])
+  expect(lines.flatMap((own) => warningsOf(own, lines, around))).toEqual([
+    { code: "sameTime", title: "座谈会" },
+    { code: "sameTime", title: "常委会会议" },
+  ])
+})

@@ -1,0 +1,349 @@
+import { beforeAll, expect, test } from "vitest"
+import { boardFor } from "@/lib/cars/cars/queries/board"
+import { meetingLines } from "@/lib/cars/cars/queries/meeting-lines"
+import { formOfMeeting } from "@/lib/cars/cars/queries/meetings"
+import { personalCopy } from "@/lib/cars/cars/queries/personal-copy"
+import { daySpan, planOfDay } from "@/lib/cars/cars/queries/plan"
+import { servedRequests } from "@/lib/cars/cars/queries/requests"
+import { search } from "@/lib/cars/cars/queries/search"
+import { waiting } from "@/lib/cars/cars/queries/waiting"
+import { warningsOf } from "@/lib/cars/cars/rules/effects"
+import { formOfRequest, type GivenRequest } from "@/lib/cars/cars/rules/form"
+import { joined, moveTrip, placeRide, planAfter, takeOff, withDelay, withOutage } from "@/lib/cars/cars/rules/moves"
+import { draftOf, poseProblem, ridesToDispatch } from "@/lib/cars/cars/rules/problem"
+import { pickUpsOf, planSeen, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
+import { requestFormAsk } from "@/lib/cars/cars/schema/request"
+import { type CarPlan, type Draft, draftAsk } from "@/lib/cars/cars/schema/trip"
+import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/cars/store/ask"
+import { carryOutDraft, undoChange } from "@/lib/cars/cars/store/changes"
+import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
+import { removePlace, removeVehicle } from "@/lib/cars/cars/store/keep-fleet"
+import { busyDay, smallFleet } from "@/lib/cli/demo/parts/cars"
+import { planDay } from "@/lib/cars/dispatch/rules/plan"
+import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { timeOf } from "@/lib/kernel/zoned"
+import { undoChange as undoLateChange } from "@/lib/workflows/late-change/store/undo"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
+import { db, inTransaction } from "@/lib/platform/db"
+import { nounSentence } from "@/lib/platform/noun-words"
+import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
+import { freshDatabase } from "@/tests/support/database"
+import { randomOf } from "@/tests/support/random"
+import { makeUser } from "@/tests/support/users"
+import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+
+freshDatabase()
+
+const ZONE = "Asia/Shanghai"
+const LEADERS = ["崔毅", "徐兰毅", "康永敏", "黎桂莉", "罗建明", "高远", "魏雅瑶", "何秀珍"]
+const at = (day: string, time: string): Date => new Date(`${day}T${time}+08:00`)
+let dispatcher: UserActor
+let approver: UserActor
+let places: ReadonlyMap<string, string>
+let leaderIds: string[]
+
+beforeAll(async () => {
+  dispatcher = await makeUser("diaodu", "CLERK")
+  approver = await makeUser("zhuren", "CHECKER")
+  places = await smallFleet("2027-03-01", dispatcher.id, approver.id)
+  const data = LEADERS.map((name, nth) => ({ name, email: `leader${nth}@example.org` }))
+  leaderIds = (await db().person.createManyAndReturn({ data })).map(({ id }) => id)
+})
+
+/** The board of one day, at six in the morning unless another time is given. */
+function deskOf(day: string) {
+  const read = (time = "06:00") => planOfDay(db(), day, at(day, time))
+  const carry = (plan: CarPlan, draft: Draft, actor = dispatcher) =>
+    carryOutDraft(
+      actor,
+      draftAsk.parse({ day, seen: planSeen(plan), kind: "move", ...draft }),
+      new Date(plan.now * 60_000),
+    )
+  const undo = async (time = "06:00") => {
+    const board = await boardFor(dispatcher, day, at(day, time), "")
+    return undoChange(dispatcher, { changeId: board?.lastChange?.id ?? "0" }, at(day, time))
+  }
+  const ask = (fields: object, actor = dispatcher) => {
+    const usual = {
+      riderIds: [leaderIds[0]],
+      fromId: places.get("县人大机关"),
+      toId: places.get("东山镇"),
+      shape: "ONE_WAY",
+    }
+    return submitRequest(actor, requestFormAsk.parse({ ...usual, day, time: "09:00", ...fields }), at(day, "06:00"))
+  }
+  return { read, carry, undo, ask, span: daySpan(day, ZONE) }
+}
+const formOf = ({ riders, ...given }: GivenRequest, change: object) =>
+  requestFormAsk.parse({ ...given, riderIds: riders.map(({ personId }) => personId), ...change })
+const standing = ({ trips }: CarPlan) => trips.map(({ revision: _, ...trip }) => trip)
+const carOf = (plan: CarPlan, name: string): string => plan.vehicles.find((vehicle) => vehicle.name === name)?.id ?? ""
+const mails = async (): Promise<string> =>
+  JSON.stringify((await db().outboxMessage.findMany({ where: { kind: "cars" } })).map(({ payload }) => payload))
+
+test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and taken back", async () => {
+  const day = "2027-03-09"
+  const { read, carry, undo, span } = deskOf(day)
+  const ids = await busyDay(dispatcher, day, places, leaderIds)
+  const auto = accepted(
+    await inTransaction((tx) => dispatchRequests(tx, dispatcher, ids.slice(0, -1), at(day, "06:00"))),
+  )
+  expect(auto).toEqual({ unserved: [], toCall: expect.arrayContaining(["贺志刚", "吴一凡", "许文彬"]) })
+  expect(await mails()).toMatch(/已派车：3月9日 周二 07:\d\d 在县人大机关上车，前往高铁站。\d号车 浙A·3000\d，司机/)
+  const first = await read()
+  expect(first.trips.map(({ ticket }) => ticket)).toEqual(
+    first.trips.map((_, nth) => `2027-${String(nth + 1).padStart(4, "0")}`),
+  )
+  expect(warningsOf({ ...first, trips: [] }, { put: first.trips, cancel: [] })).toEqual([])
+  const [left, ...others] = unservedOn(first, day)
+  expect([whoOf(left.request), others]).toEqual(["罗建明", []])
+
+  const posed = poseProblem(first, span, [left])
+  const ways = waysOut(posed.problem, left.requestId)
+  expect(ways).toHaveLength(3)
+  const shared = draftOf(posed, ways.find(({ kind }) => kind === "share").trips)
+  expect(codeOf(await carry(first, shared, approver))).toBe("not_allowed")
+  accepted(await carry(first, shared))
+  expect(codeOf(await carry(first, shared))).toBe("car_plan_changed")
+  const whole = await read("07:40")
+  expect(unservedOn(whole, day)).toEqual([])
+  const again = poseProblem(whole, span, [])
+  expect(draftOf(again, planDay(again.problem).trips)).toEqual({ put: [], cancel: [] })
+
+  const broken = whole.trips.find(({ from }) => from > whole.now + 300).vehicleId
+  const out = withOutage(whole, { subjectId: broken, from: whole.now, to: span.to, reason: "水箱漏水" })
+  const next = planAfter(whole, out)
+  const rescue = poseProblem(next, span, ridesToDispatch(next, day))
+  accepted(await carry(whole, joined(out, draftOf(rescue, planDay(rescue.problem).trips))))
+  const after = await read("07:40")
+  expect(after.trips.filter(({ vehicleId }) => vehicleId === broken)).toEqual([])
+  const [lost] = unservedOn(after, day)
+  expect(codeOf(placeRide(after, lost, { vehicleId: broken }))).toBe("car_out_of_service")
+  expect(await mails()).toContain("的派车已撤销")
+  const today = await waiting({
+    actor: dispatcher,
+    now: at(day, "07:40"),
+    locale: "zh-CN",
+    zone: ZONE,
+    personId: null,
+    events: new Map(),
+  })
+  expect(today.map(({ code }) => code)).toEqual(["cars_to_dispatch"])
+
+  accepted(await undo("07:40"))
+  expect(standing(await read())).toEqual(standing(whole))
+  accepted(await undo())
+  expect(standing(await read())).toEqual(standing(first))
+  expect(codeOf(await removeVehicle(dispatcher, { vehicleId: broken }))).toBe("fleet_in_use")
+  expect(codeOf(await removePlace(dispatcher, { placeId: places.get("南坪镇") }))).toBe("place_in_use")
+})
+
+test("after any moves the ledger holds exactly the trips, numbers have no gaps, and undo leads back to an empty day", async () => {
+  const day = "2027-03-10"
+  const { read, carry, undo } = deskOf(day)
+  await busyDay(dispatcher, day, places, leaderIds)
+  const random = randomOf(7)
+  const any = <T>(all: readonly T[]): T => all[random(all.length)]
+  let made = 0
+  for (let step = 0; step < 30; step++) {
+    const plan = await read()
+    const trip = any(plan.trips)
+    const vehicleId = any(plan.vehicles).id
+    const ride = any([...unservedOn(plan, day), ...(trip ? pickUpsOf(trip) : [])])
+    const moves: (() => Outcome<Draft>)[] = [
+      () => moveTrip(plan, trip.id, { vehicleId, minutes: 5 * random(13) - 30 }),
+      () => ({ ok: true, value: takeOff(plan, [any(pickUpsOf(trip))]) }),
+      () => ({ ok: true, value: withDelay(plan, trip.id, 5 + random(30)) }),
+    ]
+    const move = trip && random(3) === 0 ? any(moves)() : placeRide(plan, ride, { vehicleId })
+    if (!move.ok) continue
+    accepted(await carry(plan, move.value))
+    made++
+    const { trips, holds } = await read()
+    const rows = trips.flatMap(({ id, vehicleId: car, driverId, from, to }) =>
+      [car, driverId].map((who) => `${id} ${who} ${from} ${to}`),
+    )
+    expect(holds.map(({ causeId, subjectId, from, to }) => `${causeId} ${subjectId} ${from} ${to}`).sort()).toEqual(
+      expect.arrayContaining(rows.sort()),
+    )
+    expect(holds.filter(({ causeId }) => !trips.some(({ id }) => id === causeId))).toEqual([])
+  }
+  expect(made).toBeGreaterThan(14)
+  const [hold] = await db().occupancy.findMany({ where: { subjectKind: "CAR" }, omit: { id: true } })
+  await expect(db().occupancy.create({ data: hold })).rejects.toThrow(/occupancy_exclusive/)
+  while ((await db().carChange.count({ where: { day, undoneAt: null } })) > 0) accepted(await undo())
+  expect((await read()).trips.filter(({ from }) => from > toMinutes(at(day, "00:00")))).toEqual([])
+  const numbers = (await db().trip.findMany({ orderBy: { number: "asc" } })).map(({ number }) => number)
+  expect(numbers).toEqual(numbers.map((_, nth) => nth + 1))
+})
+
+test("what is wrong with a request or a car is named, and a corrected request keeps its car and its number", async () => {
+  const day = "2027-03-15"
+  const { read, carry, ask } = deskOf(day)
+  expect(codeOf(await ask({ shape: "RETURN", backTime: "08:00" }))).toBe("car_back_before_out")
+  expect(codeOf(await ask({ riderIds: [] }))).toBe("car_without_riders")
+  expect(codeOf(await ask({}, approver))).toBe("no_such_person")
+  accepted(await ask({ shape: "RETURN", backTime: "15:00" }))
+  expect(codeOf(await ask({}))).toBe("car_request_known")
+  accepted(await ask({ time: "10:00", riderIds: [], groupName: "考察团", groupCount: 9 }))
+  accepted(await ask({ time: "11:00", toName: "省人大" }))
+  accepted(await ask({ time: "09:05", riderIds: [leaderIds[1]], alone: true }))
+  let plan = await read()
+  const [ride, alone, group, far] = unservedOn(plan, day)
+  const car = { vehicleId: carOf(plan, "2号车") }
+  expect(codeOf(placeRide(plan, group, car))).toBe("car_too_small")
+  expect(codeOf(placeRide(plan, far, car))).toBe("place_without_drive")
+  const changed = (vehicle: object, driver: object = {}) => ({
+    ...plan,
+    vehicles: plan.vehicles.map((other) => ({ ...other, ...vehicle })),
+    drivers: plan.drivers.map((other) => ({ ...other, ...driver })),
+  })
+  const unfit = [
+    changed({ inspectionUntil: "2027-03-14" }),
+    changed({ insuranceUntil: "2027-03-14" }),
+    changed({ licence: "B1" }),
+    changed({}, { licenceUntil: "2027-03-14" }),
+  ]
+  expect(unfit.map((other) => codeOf(placeRide(other, ride, car)))).toEqual([
+    "inspection_expired",
+    "insurance_expired",
+    "licence_too_low",
+    "licence_expired",
+  ])
+  accepted(await carry(plan, accepted(placeRide(plan, ride, car))))
+  plan = await read()
+  const joins = accepted(placeRide(plan, alone, car))
+  expect(joins.put[0].stops.map(({ kind }) => kind)).toEqual(["PICK_UP", "DROP_OFF", "PICK_UP", "DROP_OFF"])
+
+  const [{ ticket }] = plan.trips
+  const form = formOfRequest(ride.request, ZONE)
+  expect(codeOf(await submitRequest(approver, formOf(form, {}), at(day, "06:00")))).toBe("no_such_car_request")
+  accepted(await submitRequest(dispatcher, formOf(form, { time: "09:30" }), at(day, "06:00")))
+  expect(codeOf(await submitRequest(dispatcher, formOf(form, { time: "09:45" }), at(day, "06:00")))).toBe(
+    "car_request_changed",
+  )
+  expect((await read()).trips).toMatchObject([{ ticket, ...car, from: toMinutes(at(day, "09:30")) }])
+  accepted(await withdrawRequest(dispatcher, { requestId: ride.requestId, revision: 1 }, at(day, "06:00")))
+  expect(await db().trip.findFirst({ where: { number: Number(ticket.slice(5)) } })).toMatchObject({
+    state: "CANCELLED",
+  })
+  accepted(
+    await returnRequest(dispatcher, { requestId: far.requestId, revision: 0, reason: "请乘高铁" }, at(day, "06:00")),
+  )
+  expect(await mails()).toContain("前往省人大的用车申请已退回：请乘高铁")
+})
+
+test("on a holiday a car needs a reason and the approver, unless it is on call", async () => {
+  const day = "2027-05-01"
+  const { read, ask } = deskOf(day)
+  expect(codeOf(await ask({}))).toBe("car_holiday_reason")
+  accepted(await ask({ holidayReason: "防汛检查" }))
+  const plan = await read()
+  const [ride] = unservedOn(plan, day)
+  expect(codeOf(placeRide(plan, ride, { vehicleId: carOf(plan, "2号车") }))).toBe("car_sealed")
+  expect(placeRide(plan, ride, { vehicleId: carOf(plan, "1号车") }).ok).toBe(true)
+  const seen = { requestId: ride.requestId, revision: 0 }
+  expect(codeOf(await approveRequest(dispatcher, seen))).toBe("no_such_car_request")
+  accepted(await approveRequest(approver, seen))
+  expect(placeRide(await read(), ride, { vehicleId: carOf(plan, "2号车") }).ok).toBe(true)
+})
+
+test("a ride follows its meeting and ends with a leave, and keeps its rider from other meetings but not from its own", async () => {
+  const late = await lateDesk()
+  const { eventId, organiser, opening, people } = late.session
+  const name = "赵四"
+  const participationId = people[name]
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: participationId } })
+  const { form } = await formOfMeeting(organiser, opening)
+  accepted(
+    await submitRequest(
+      organiser,
+      formOf(form, { riderIds: [personId], toId: places.get("县政府"), toName: "" }),
+      later(1),
+    ),
+  )
+  const request = async () => (await servedRequests(db(), { meetingId: opening }))[0]
+  const times = async () => (await request()).rides.map(({ pickUpAt }) => timeOf(new Date(pickUpAt * 60_000), ZONE))
+  const { id, at: due } = await request()
+  accepted(await inTransaction((tx) => dispatchRequests(tx, dispatcher, [id], later(1))))
+  const promised = await times()
+  expect(promised).toHaveLength(2)
+  const lines = await linesOfPerson({
+    eventId,
+    participationId,
+    now: toMinutes(later(1)),
+    meetings: [],
+    stateOf: () => ({ phase: "notBegun" }),
+  })
+  const own = lines
+    .filter(({ noun }) => noun === "cars")
+    .map(({ sentence }) => nounSentence("cars", sentence, { locale: "zh-CN", zone: ZONE }))
+  expect(own[0]).toMatch(/在县人大机关上车前往县政府：\d号车/)
+
+  const { event } = await eventFor(organiser, eventId)
+  const clashes = async () => {
+    forgetFindings(eventId)
+    return (await findingStream(event, db())).findings.filter(({ code }) => code === "person_twice").length
+  }
+  const holds = { subjectKind: "PERSON", subjectId: personId, to: { lte: new Date(due * 60_000) } }
+  const [hold] = await db().occupancy.findMany({ where: holds })
+  await db().occupancy.update({ where: { id: hold.id }, data: { to: new Date((due + 60) * 60_000) } })
+  expect(await clashes()).toBe(0)
+  await db().occupancy.update({ where: { id: hold.id }, data: { role: "" } })
+  expect(await clashes()).toBe(1)
+  await db().occupancy.update({ where: { id: hold.id }, data: hold })
+
+  const { startsAt } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
+  const from = timeOf(new Date(+startsAt - 30 * 60_000), ZONE)
+  const moved = late.asked({ what: "time", meetingId: opening, day: form.day, from })
+  expect(saidBy((await late.desk(moved)).lines, "cars.rides")).toEqual([
+    expect.stringMatching(`${name}的用车随会议改为.*车辆不变`),
+  ])
+  const { changeId } = accepted(await late.confirm(moved))
+  expect(await request()).toMatchObject({ at: due - 30, served: true })
+  accepted(await undoLateChange(organiser, { eventId, changeId }, later(6)))
+  expect(await times()).toEqual(promised)
+
+  const leave = accepted(
+    await late.confirm(
+      late.asked({ what: "leave", who: participationId, scope: "event", reason: "出差", approvedBy: "主任" }),
+    ),
+  )
+  expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
+  accepted(await undoLateChange(organiser, { eventId, changeId: leave.changeId }, later(7)))
+  expect(await times()).toEqual(promised)
+
+  const onPage = async () =>
+    (await meetingLines({ actor: organiser, event, meeting: { id: opening }, locale: "zh-CN" }))[0].text
+  expect(await onPage()).toMatch(new RegExp(`^${name}：\\d号车`))
+  const copy = { personId, locale: "zh-CN", stamp: String, joined: (...parts: string[]) => parts.join(" ") }
+  expect(JSON.stringify(await personalCopy.CarRider(copy))).toContain("县人大机关 → 县政府")
+  const [{ ticket, tripId }] = (await request()).rides
+  const hits = await search({ actor: organiser, event: null, query: ticket, locale: "zh-CN", best: () => [] })
+  expect(hits.map(({ href }) => href)).toEqual([`/cars?day=${form.day}`])
+
+  const [first, second] = await Promise.all(
+    ["王伟", "李龚"].map(async (driver) => {
+      const place = await db().participation.findUniqueOrThrow({ where: { id: people[driver] } })
+      return (await db().driver.create({ data: { personId: place.personId, licence: "C1" } })).id
+    }),
+  )
+  await db().trip.update({ where: { id: tripId }, data: { driverId: first } })
+  const away = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
+  const asked = late.asked(away)
+  const [{ key }] = (await late.desk(asked)).lines.answers.find(({ by }) => by === "cars.driving").lines
+  accepted(
+    await late.confirm(late.asked(away, { answers: { ...late.chairedBy("张三"), [`cars:${key}`]: people.李龚 } })),
+  )
+  expect(await db().trip.findUnique({ where: { id: tripId } })).toMatchObject({ driverId: second })
+
+  await db().meeting.update({ where: { id: opening }, data: { cancelledAt: later(8) } })
+  expect(await onPage()).toContain("会议有变")
+  accepted(await followMeeting(organiser, { requestId: id, revision: (await request()).revision }, later(8)))
+  expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
+})

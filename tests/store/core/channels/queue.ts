@@ -1,0 +1,56 @@
+import type { SendingChannel } from "@/lib/kernel/channels"
+import { enqueue } from "@/lib/core/notices/store/outbox"
+import { db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { minute } from "./sending"
+
+// Messages without an event behind them, for tests of what channels do. Such tests share one database.
+
+export const phoneOf = (nth: number): string => String(13800000000 + nth)
+export const firstPeople = (count: number): number[] => [...Array(count).keys()]
+
+type How = { fallback?: SendingChannel[]; urgentBy?: string; at?: number; title?: string }
+
+/** One message to each of these people, due at minute `at`. */
+export const queue = (channel: SendingChannel, people: readonly number[], how: How = {}): Promise<number> => {
+  const { at = 0, title = "云溪县第十九届人大一次会议会场调整", ...rest } = how
+  const messages = people.map((nth) => ({
+    ...rest,
+    channel,
+    kind: "test",
+    dedupeKey: newId(),
+    payload: {
+      eventId: "e",
+      name: "王伟",
+      to: `deputy${nth}@example.cn`,
+      phone: phoneOf(nth),
+      subject: title,
+      text: title,
+      short: title,
+      values: { name: "王伟", title },
+    },
+  }))
+  return enqueue(db(), messages, minute(at))
+}
+
+export async function emptyChannels(): Promise<void> {
+  await db().outboxMessage.deleteMany()
+  await db().channel.deleteMany()
+  await db().channelLookup.deleteMany()
+}
+
+/** How many messages of a channel are in each state. */
+export async function tally(channel: SendingChannel): Promise<Record<string, number>> {
+  const counts: Record<string, number> = {}
+  for (const { sentAt, failedAt } of await db().outboxMessage.findMany({ where: { channel } })) {
+    const state = sentAt ? "sent" : failedAt ? "failed" : "waiting"
+    counts[state] = (counts[state] ?? 0) + 1
+  }
+  return counts
+}
+
+/** Why a channel shows as down; null while it works. */
+export async function downFor(kind: string): Promise<string | null> {
+  const row = await db().channel.findUnique({ where: { kind } })
+  return row?.downSince ? row.lastError : null
+}

@@ -1,0 +1,29 @@
+import { membersOn } from "@/lib/core/directory/queries/bodies"
+import { previewMembers } from "@/lib/core/directory/queries/import-members"
+import { createBodyAsk } from "@/lib/core/directory/schema/asks"
+import { createBody } from "@/lib/core/directory/store/bodies"
+import { importMembers } from "@/lib/core/directory/store/import-members"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accepted, NOW } from "@/tests/store/workflows/publishing/flow"
+
+export const sheetOf = (text: string) => ({ name: "名单.csv", bytes: Buffer.from(text) })
+
+/** Imports a list into a body, as previewed. */
+export async function importInto(actor: UserActor, bodyId: string, text: string) {
+  const ask = { bodyId, fromDay: "", file: sheetOf(text), choices: null }
+  const { digest } = accepted(await previewMembers(actor, ask, NOW))
+  return accepted(await importMembers(actor, { ...ask, digest }, NOW))
+}
+
+/** A standing committee with the members of a list. `member` finds one by name. */
+export async function bodyWith(actor: UserActor, name: string, list: string, more: object = {}) {
+  const { bodyId } = accepted(await createBody(actor, createBodyAsk.parse({ name, kind: "standing", ...more })))
+  await importInto(actor, bodyId, list)
+  const members = await membersOn(actor, bodyId, "2027-01-05")
+  const member = (wanted: string) => {
+    const found = members.find((candidate) => candidate.name === wanted)
+    if (!found) throw new Error(`${wanted} is no member`)
+    return found
+  }
+  return { bodyId, member }
+}

@@ -1,0 +1,163 @@
+import { expect, test } from "vitest"
+import { eventsOfLink, standingLinkByToken, standingToken } from "@/lib/core/directory/queries/standing-links"
+import { followStandingLink, issueStandingLink } from "@/lib/core/directory/store/standing-links"
+import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
+import { officeDutyUntil } from "@/lib/day/duty/queries/today"
+import { monthAround } from "@/lib/day/duty/rules/places"
+import { addOfficePeople, makeOfficeRoster } from "@/lib/day/duty/store/office"
+import { printDuty } from "@/lib/day/duty/store/paper"
+import { setDutyMembers } from "@/lib/day/duty/store/plan"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { currentEvents } from "@/lib/core/events/queries/current"
+import { eventTitles } from "@/lib/core/events/queries/list"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
+import { troubleFor } from "@/lib/day/incidents/queries"
+import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncident } from "@/lib/day/incidents/store/log"
+import { addUsualPlans } from "@/lib/day/incidents/store/plans"
+import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
+import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { db } from "@/lib/platform/db"
+import { dueToErase } from "@/lib/workflows/privacy/queries/due"
+import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { makeUser } from "@/tests/support/users"
+import { at } from "@/tests/store/workflows/publishing/session"
+import { EVE, staffedSession } from "../run-sheet/session"
+
+freshDatabase({ forEachTest: true })
+
+const when = { now: EVE, locale: "zh-CN" } as const
+
+/** The session's ten staff keep the office's duty in February 2028: three lead, and the others are of a body. */
+async function officeOnDuty() {
+  const session = await staffedSession()
+  const { organiser, staff } = session
+  const places = await db().participation.findMany({ where: { id: { in: staff } }, orderBy: { id: "asc" } })
+  const persons = places.map(({ personId }) => personId)
+  await db().person.updateMany({ where: { id: { in: persons } }, data: { phone: "13712345678" } })
+  const { id: bodyId } = await db().body.create({
+    data: {
+      name: "机关干部",
+      kind: "staff",
+      keepers: { create: { userId: organiser.id } },
+      members: { create: persons.map((personId) => ({ personId, category: "STAFF", fromDay: "" })) },
+    },
+  })
+  accepted(await addOfficePeople(organiser, { personIds: persons.slice(0, 3), bodyId: "", role: "leader" }, EVE))
+  const { ids } = accepted(await addOfficePeople(organiser, { personIds: [], bodyId, role: "staff" }, EVE))
+  const wish = { ...monthAround("2028-02"), leader: "08:00", staff: "08:00" }
+  expect(accepted(await makeOfficeRoster(organiser, wish, EVE)).shifts).toBe(58)
+  return { ...session, persons, ids, wish, bodyId }
+}
+
+test("organisers keep the office's roster and clerks read it, without meeting an event or a new phone number", async () => {
+  const { organiser, outsider, clerk, event, staff, persons, wish, bodyId } = await officeOnDuty()
+  const [admin, door] = [await makeUser("admin", "ADMINISTRATOR"), await makeUser("door", "DOOR")]
+  const desks = await Promise.all([outsider, clerk, door].map((actor) => dutyFor(actor, OFFICE_ID, EVE)))
+  expect(desks.map((desk) => desk?.plans)).toEqual([true, false, undefined])
+  expect(codeOf(await makeOfficeRoster(clerk, wish, EVE))).toBe("not_allowed")
+  const picked = { personIds: persons, bodyId: "", role: "" } as const
+  expect(codeOf(await addOfficePeople(outsider, picked, EVE))).toBe("no_such_person")
+  expect(codeOf(await addOfficePeople(outsider, { ...picked, bodyId }, EVE))).toBe("no_such_body")
+  const sheet = async (actor: UserActor) =>
+    textInFile(
+      Buffer.from(
+        accepted(await printDuty(actor, { eventId: OFFICE_ID, month: "2028-02", format: "xlsx" }, when)).bytes,
+      ),
+    )
+  expect(await sheet(organiser)).toContain("13712345678")
+  expect(await sheet(outsider)).toContain("陈甲")
+  expect(await sheet(outsider)).not.toContain("13712345678")
+
+  expect(await eventFor(organiser, OFFICE_ID)).toBeNull()
+  expect([...(await eventTitles(admin)), ...(await currentEvents(admin, EVE))].map(({ id }) => id)).not.toContain(
+    OFFICE_ID,
+  )
+  expect([await deleteEvent(admin, OFFICE_ID), await setArchived(admin, OFFICE_ID, true)].map(codeOf)).toEqual([
+    "no_such_event",
+    "no_such_event",
+  ])
+  expect((await keptElsewhere(db(), organiser, event.id, persons)).size).toBe(0)
+
+  const noon = at("2028-02-29", "12:00")
+  const today = (actor: UserActor) => officeDutyUntil(actor, noon, toMinutes(noon) + 720)
+  expect((await today(clerk)).map(({ role, names }) => [role, names.length])).toEqual([
+    ["leader", 1],
+    ["staff", 1],
+  ])
+  expect(await today(door)).toEqual([])
+  accepted(
+    await setDutyMembers(organiser, { eventId: event.id, leader: staff.slice(0, 3), staff: staff.slice(3) }, EVE),
+  )
+  expect((await dutyFactsOf(event)).elsewhere).toHaveLength(58)
+})
+
+test("a member's standing link and calendar lead to their shifts, and retention waits until they have left", async () => {
+  const { organiser, persons, ids } = await officeOnDuty()
+  const [personId = ""] = persons
+  accepted(await issueStandingLink(organiser, { personId }, EVE))
+  const link = await standingLinkByToken(standingToken((await db().standingLink.findFirstOrThrow()).id))
+  if (!link) throw new Error("no link")
+  expect(await eventsOfLink(link)).toEqual([])
+  expect(await followStandingLink(link, OFFICE_ID)).toMatch(/^\/p\//)
+  const shifts = await db().dutyShift.count({ where: { holderId: ids[personId] } })
+  expect((await personFeed(personId, link.reach))?.bookings.map(({ title }) => title)).toEqual(
+    Array(shifts).fill("带班领导"),
+  )
+
+  await db().bodyMember.deleteMany()
+  const settings = { eraseMonths: 12, eraseSince: "2026-01-01" }
+  await db().officeSettings.upsert({ where: { id: "office" }, create: { settings }, update: { settings } })
+  const isDue = async (day: string) => (await dueToErase(at(day, "12:00"))).due.includes(personId)
+  expect(await isDue("2030-01-01")).toBe(false)
+  accepted(await setDutyMembers(organiser, { eventId: OFFICE_ID, leader: [], staff: [] }, EVE))
+  expect([await isDue("2028-12-01"), await isDue("2030-01-01")]).toEqual([false, true])
+
+  await db().dutyShift.deleteMany()
+  expect(await followStandingLink(link, OFFICE_ID)).toBeNull()
+  const byLink = { kind: "delegate", eventId: OFFICE_ID, participationId: ids[personId] ?? "", name: "陈甲" } as const
+  expect(await dutyFor(byLink, OFFICE_ID, EVE)).toBeNull()
+})
+
+test("an event starts a plan of the office, whose owners are told wherever they are listed", async () => {
+  const { organiser, clerk, event, eventId, staff, persons, ids } = await officeOnDuty()
+  const [ownerId = "", backupId = ""] = persons.map((personId) => ids[personId])
+  const people = { ownerId, backupId, phone: "5550100" }
+  expect(codeOf(await addUsualPlans(clerk, { eventId: OFFICE_ID, ...people }, when))).toBe("not_allowed")
+  accepted(await addUsualPlans(organiser, { eventId: OFFICE_ID, ...people }, when))
+  expect((await snapshotOf(event)).trouble).toMatchObject({ plans: [], officePlans: 8 })
+  const door = await makeUser("door", "DOOR", { eventId })
+  const [desk, atDoor] = await Promise.all([clerk, door].map((actor) => troubleFor(actor, eventId, EVE)))
+  expect([desk?.nameOf(ownerId), atDoor?.nameOf(ownerId)]).toEqual(["陈甲", "机关值班"])
+
+  await db().participation.delete({ where: { id: staff[1] } })
+  await db().outboxMessage.deleteMany()
+  const planId = desk?.officePlans[0]?.id
+  accepted(await reportIncident(door, reportIncidentAsk.parse({ eventId, planId, place: "东门" }), when))
+  const started = await db().task.findMany({ where: { eventId, oneOff: true } })
+  expect(new Set(started.map((task) => task.ownerId))).toEqual(new Set([staff[0]]))
+  const told = await db().outboxMessage.findMany()
+  expect(told.map(({ dedupeKey }) => dedupeKey?.slice(-36)).sort()).toEqual([staff[0], backupId].sort())
+
+  accepted(await reportIncident(clerk, reportIncidentAsk.parse({ eventId: OFFICE_ID, planId, place: "机房" }), when))
+  expect((await troubleFor(organiser, OFFICE_ID, EVE))?.incidents.map(({ place }) => place)).toEqual(["机房"])
+  accepted(await addUsualPlans(organiser, { eventId, ownerId: null, backupId: null, phone: "" }, when))
+  expect((await troubleFor(clerk, eventId, EVE))?.officePlans).toEqual([])
+})
+
+test("whoever has left all bodies of the directory gets no shift after their last day", async () => {
+  const { organiser, persons, ids, wish, bodyId } = await officeOnDuty()
+  const [gone = "", moved = ""] = persons.slice(-2)
+  await db().bodyMember.updateMany({ where: { personId: { in: [gone, moved] } }, data: { untilDay: "2028-02-03" } })
+  await db().bodyMember.create({ data: { bodyId, personId: moved, fromDay: "2028-02-04" } })
+  accepted(await makeOfficeRoster(organiser, wish, EVE))
+  const later = (personId: string) =>
+    db().dutyShift.count({ where: { holderId: ids[personId], endsAt: { gt: at("2028-02-04", "00:00") } } })
+  expect([await later(gone), (await later(moved)) > 0]).toEqual([0, true])
+})

@@ -1,0 +1,212 @@
+import fc from "fast-check"
+import { beforeAll, expect, test } from "vitest"
+import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
+import { circularOf } from "@/lib/follow-up/follow-up/queries/circulars"
+import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
+import { itemFor, wholeItem } from "@/lib/follow-up/follow-up/queries/items"
+import { ledgerOn } from "@/lib/follow-up/follow-up/queries/ledger"
+import { digestFor, ledgerPage } from "@/lib/follow-up/follow-up/queries/pages"
+import { figuresOf } from "@/lib/follow-up/follow-up/rules/figures"
+import { stepText } from "@/lib/follow-up/follow-up/rules/words"
+import { changeItemAsk, type ItemDraft, itemAsk, type MoveDraft, moveAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import { type LinkParty, MOVE_KINDS, type Party } from "@/lib/follow-up/follow-up/schema/item"
+import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
+import { draftCircular, issueCircular } from "@/lib/follow-up/follow-up/store/circulars"
+import { changeItem, deleteItem, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
+import { importLedger } from "@/lib/follow-up/follow-up/store/import"
+import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
+import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
+import { printFollowUpList, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
+import { circularBody } from "@/lib/follow-up/follow-up/templates/letters"
+import { enterHolidayNotice } from "@/lib/workflows/holidays/store"
+import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { makeUser } from "@/tests/support/users"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+
+freshDatabase()
+
+const on = (day: string, time = "02:00") => new Date(`${day}T${time}:00Z`)
+let supervisor: UserActor
+let administrator: UserActor
+let clerk: UserActor
+let ownerId: string
+
+const open = async (day: string, more: Partial<ItemDraft> = {}) => {
+  const usual = {
+    title: "修渠",
+    sourceKind: "instruction",
+    unit: "县水利局",
+    supervisorId: supervisor.id,
+    deadline: "10个工作日",
+  }
+  return openItem(administrator, itemAsk.parse({ ...usual, ownerId, ...more }), on(day))
+}
+const enter = (party: Party, itemId: string, day: string, move: MoveDraft) =>
+  moveItem(party, moveAsk.parse({ text: "情况", reply: "已答复", evidence: "验收单", ...move, itemId }), on(day))
+const linkOf = (unitId: string): LinkParty => ({
+  kind: "link",
+  id: `link-${unitId}`,
+  name: "单位",
+  personId: null,
+  unitId,
+})
+const mails = async () => (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
+
+beforeAll(async () => {
+  supervisor = await makeUser("supervisor", "ORGANISER")
+  administrator = await makeUser("administrator", "ADMINISTRATOR")
+  clerk = await makeUser("clerk", "CLERK")
+  ownerId = (await db().person.create({ data: { name: "程子杰", unit: "县水利局", email: "cheng@example.org" } })).id
+  await db().user.update({ where: { id: clerk.id }, data: { personId: ownerId } })
+})
+
+test("an item goes from its hand-over to a second look, and the circular keeps the figures of its day", async () => {
+  const { id, unitId } = accepted(await open("2025-03-03"))
+  const unit = linkOf(unitId)
+  const other = accepted(await open("2025-03-03", { title: "修路", unit: "县交通局", ownerId: null }))
+  expect(await itemFor(unit, other.id)).toBeNull()
+  expect(codeOf(await enter(unit, other.id, "2025-03-03", { kind: "accept" }))).toBe("no_such_item")
+  expect(codeOf(await enter(unit, id, "2025-03-04", { kind: "progress", evidence: "" }))).toBe("item_evidence_needed")
+  const progress = { kind: "progress" as const, stepId: "sent-twice", files: [new File(["x"], "照片.txt")] }
+  await Promise.all([1, 2].map(async () => accepted(await enter(unit, id, "2025-03-04", progress))))
+  expect([await db().followUpStep.count({ where: { itemId: id } }), await db().followUpFile.count()]).toEqual([2, 1])
+
+  for (const time of ["02:00", "02:05"]) accepted(await chaseItems(on("2025-03-13", time)))
+  expect((await mails()).filter((mail) => mail.includes("还有2个工作日"))).toHaveLength(1)
+  accepted(await enter(unit, id, "2025-03-14", { kind: "askExtension", deadline: "5个工作日" }))
+  expect(codeOf(await enter(unit, id, "2025-03-14", { kind: "extend" }))).toBe("not_allowed")
+  const extended = accepted(await enter(supervisor, id, "2025-03-14", { kind: "extend", approver: "徐兰毅" }))
+  expect(extended).toMatchObject({ firstDue: "2025-03-17", due: "2025-03-24", extensions: 1 })
+  await expect(db().followUpStep.updateMany({ where: { itemId: id }, data: { due: "2025-12-31" } })).rejects.toThrow()
+  accepted(await enter(unit, id, "2025-03-20", { kind: "done" }))
+  expect(codeOf(await enter(administrator, id, "2025-03-21", { kind: "close" }))).toBe("item_supervisor_closes")
+  const closed = accepted(await enter(supervisor, id, "2025-03-21", { kind: "close", deadline: "1个月" }))
+  expect(closed).toMatchObject({ ending: "extended", lookAgainOn: "2025-04-21" })
+
+  const month = "2025-03"
+  const shown = (await ledgerPage(supervisor, ledgerView.parse({}), on("2025-03-31")))?.figures
+  expect(shown).toMatchObject({ open: 1, red: 1, extended: 1, pastFirst: 1, onTime: 0 })
+  accepted(await draftCircular(clerk, { month }, on("2025-03-31")))
+  accepted(await issueCircular(supervisor, { month, revision: 0 }, on("2025-03-31")))
+  accepted(await enter(supervisor, other.id, "2025-03-31", { kind: "withdraw" }))
+  accepted(await enter(supervisor, id, "2025-04-21", { kind: "reopen", deadline: "10天" }))
+  accepted(await open("2025-04-21", { title: "补录", handedOn: "2025-03-10" }))
+  expect(codeOf(await deleteItem(supervisor, { itemId: other.id }, on("2025-04-21")))).toBe("item_in_circular")
+  const again = await circularOf(month, on("2025-04-22"))
+  expect(again && figuresOf(again.ledger)).toEqual(shown)
+  const paper = accepted(
+    await printItemPaper(unit, { paper: "circular", id: month, format: "pdf" }, { now: on("2025-04-22") }),
+  )
+  expect((await textInFile(Buffer.from(paper.bytes))).replace(/\s/g, "")).toContain("已销号1项，占50%")
+})
+
+test("no steps of any role let a doer close their own item, and the ledger of each day stays what the page showed", async () => {
+  const move = fc.record({
+    by: fc.nat(4),
+    kind: fc.constantFrom(...MOVE_KINDS, "done", "done", "close", "pass" as const),
+  })
+  const runs = fc.sample(fc.array(move, { minLength: 8, maxLength: 8 }), { seed: 32, numRuns: 6 })
+  const shown = new Map<string, unknown>()
+  let refused = 0
+  for (const [run, moves] of runs.entries()) {
+    const day = `2025-05-1${run}`
+    const { id, unitId } = accepted(await open(day, { deadline: "2天" }))
+    const accounts = [supervisor, administrator, clerk]
+    const parties = [...accounts, linkOf(unitId), THE_PROGRAM]
+    let reporter: Party | undefined
+    for (const { by, kind } of [...moves, { by: run % 2, kind: "done" as const }]) {
+      const party = parties[by] ?? supervisor
+      const item = await wholeItem(db(), id)
+      const ask = { ...item, itemId: id, supervisorId: accounts[by % 3]?.id }
+      if (kind === "pass") await changeItem(administrator, changeItemAsk.parse(ask), on(day))
+      else if ((await enter(party, id, day, { kind, deadline: "3天" })).ok && kind === "done") reporter = party
+      const after = await wholeItem(db(), id)
+      for (const doer of after?.state === "done" ? [clerk, reporter ?? clerk] : []) {
+        expect((await enter(doer, id, day, { kind: "close" })).ok).toBe(false)
+        const closedById = doer.kind === "user" ? doer.id : clerk.id
+        const byHand = { state: "closed", closedById, supervisorId: closedById }
+        await expect(db().followUpItem.update({ where: { id }, data: byHand })).rejects.toThrow(/somebody who did it/)
+        refused += 1
+      }
+    }
+    shown.set(day, (await ledgerPage(clerk, ledgerView.parse({}), on(day)))?.figures)
+  }
+  expect(refused).toBeGreaterThan(10)
+  for (const [day, figures] of shown)
+    expect(figuresOf(await ledgerOn(db(), { day }, on("2025-06-30")))).toEqual(figures)
+})
+
+test("a holiday notice moves a counted deadline later, and a mistaken step is taken back", async () => {
+  const { id, due } = accepted(await open("2031-04-25", { deadline: "20个工作日" }))
+  const text = `国务院办公厅关于2031年部分节假日安排的通知
+一、元旦：1月1日放假，共1天。
+二、春节：1月22日至28日放假，共7天。
+三、清明节：4月5日至7日放假，共3天。
+四、劳动节：5月1日至7日放假，共7天。
+五、端午节：6月24日放假，共1天。
+六、中秋节、国庆节：10月1日至8日放假，共8天。`
+  accepted(await enterHolidayNotice(administrator, { text }, on("2031-04-25")))
+  expect([due, (await wholeItem(db(), id))?.due]).toEqual(["2031-05-27", "2031-05-30"])
+  accepted(await enter(supervisor, id, "2031-04-25", { kind: "extend", deadline: "2032-06-30", stepId: "mistyped" }))
+  accepted(await removeStep(supervisor, { stepId: "mistyped" }, on("2031-04-25")))
+  expect(await wholeItem(db(), id)).toMatchObject({ due: "2031-05-30", extensions: 0 })
+})
+
+test("a ledger is imported once, its export reads back, and a merged unit keeps its items", async () => {
+  const now = on("2025-07-01")
+  const text = `2025年督办台账
+序号,督办事项,责任单位,配合单位,交办时间,完成时限,完成情况,完成时间
+1,清淤,水务局,县财政局,2025.6.3,6月20日,已完成,2025.6.18
+2,排涝,同上,,2025.6.3,1个月,正在招标，预计下月开工,
+3,绿化,县林业局,,2025.6.3,长期坚持,,`
+  const ask = { file: { name: "台账.csv", bytes: new TextEncoder().encode(text) }, choices: null }
+  const { digest, rows } = accepted(await previewLedger(supervisor, ask, now))
+  expect(rows.map(({ status }) => status)).toEqual(["create", "create", "error"])
+  accepted(await importLedger(supervisor, { ...ask, digest }, now))
+  expect(await db().followUpItem.findFirst({ where: { title: "清淤" } })).toMatchObject({
+    ending: "onTime",
+    due: "2025-06-20",
+  })
+  const list = { paper: "ledger", day: "", scope: "year", leader: "", format: "xlsx" } as const
+  const { bytes } = accepted(await printFollowUpList(supervisor, list, { now: on("2031-05-01"), locale: "zh-CN" }))
+  const back = accepted(
+    await previewLedger(supervisor, { file: { name: "台账.xlsx", bytes }, choices: null }, on("2031-05-01")),
+  )
+  expect(new Set(back.rows.map(({ status }) => status))).toEqual(new Set(["unchanged"]))
+
+  expect(codeOf(await deleteUnit(administrator, { name: "水务局" }))).toBe("unit_in_use")
+  accepted(await saveUnit(administrator, { before: "水务局", name: "县交通局", shortName: "", liaisonIds: [] }))
+  expect((await ledgerOn(db(), { day: "2025-06-30" }, now)).lines.find(({ title }) => title === "排涝")?.unit).toBe(
+    "县交通局",
+  )
+})
+
+test("a search goes by deadline, deputies are no leaders, a clerk's acceptance says so, and a circular writes dates out", async () => {
+  const [day, later] = ["2019-12-02", "2020-01-31"]
+  const first = accepted(await open(day, { title: "加固东堤。", deadline: "2019-12-20", askerName: "崔毅" }))
+  accepted(
+    await open(day, { title: "加固西堤", deadline: "2019-12-27", sourceKind: "suggestion", askerName: "代表甲" }),
+  )
+  const { steps } = accepted(await enter(administrator, first.id, day, { kind: "accept" }))
+  const words = { t: wordsFor("zh-CN", "followUp"), locale: "zh-CN", today: later } as const
+  const lines = (await ledgerPage(clerk, ledgerView.parse({ q: "加固" }), on(later)))?.list.rows ?? []
+  accepted(await draftCircular(clerk, { month: "2020-01" }, on("2031-05-01")))
+  const made = await circularOf("2020-01", on("2031-05-01"))
+  expect({
+    found: lines.map(({ due }) => due),
+    leaders: (await digestFor(clerk, "", on(day)))?.leaders,
+    accepted: steps.map((step) => stepText(step, [], words)).at(-1),
+    named:
+      made &&
+      circularBody(made.circular, { day: later, lines }, words).find(({ text }) => text.startsWith("1．"))?.text,
+  }).toEqual({
+    found: ["2019-12-20", "2019-12-27"],
+    leaders: ["崔毅"],
+    accepted: `县水利局 程子杰接收（${administrator.name}代录）`,
+    named: expect.stringContaining("加固东堤（督〔2019〕1号），由县水利局承办，期限2019年12月20日，"),
+  })
+})

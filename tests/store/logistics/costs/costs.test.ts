@@ -1,0 +1,161 @@
+import { expect, test } from "vitest"
+import { must } from "@/lib/cli/demo/must"
+import { costsFor } from "@/lib/logistics/costs/queries/costs"
+import { againstQuota, figuresMark, officeFenOf } from "@/lib/logistics/costs/rules/sums"
+import type { Stage } from "@/lib/logistics/costs/schema"
+import { correctCostsAsk, costAccountAsk, costItemAsk, quotaAsk } from "@/lib/logistics/costs/schema/asks"
+import { saveCostAccount, setSubsidyClaims, setSubsidyDays, signCosts } from "@/lib/logistics/costs/store/account"
+import { saveCostItem } from "@/lib/logistics/costs/store/items"
+import { printCosts } from "@/lib/logistics/costs/store/papers"
+import { saveQuota } from "@/lib/logistics/costs/store/quotas"
+import { correctCosts } from "@/lib/logistics/costs/store/statement"
+import { eventFileOf } from "@/lib/workflows/event-file/store/export"
+import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { createEvent } from "@/lib/core/events/store/create"
+import { deleteEvent } from "@/lib/core/events/store/remove"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { erasePerson } from "@/lib/workflows/privacy/store/erase"
+import { freshDatabase } from "@/tests/support/database"
+import { expectFileAgrees } from "@/tests/support/file-agrees"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const BEFORE = new Date("2027-01-04T10:00+08:00")
+const AFTER = new Date("2027-01-20T10:00+08:00")
+const codeOf = (outcome: Outcome<unknown>): string => (outcome.ok ? "ok" : outcome.refusal.code)
+
+/** Three deputies for two days. Two share a room, and the third misses the second day. */
+async function fill(eventId: string): Promise<string[]> {
+  const ids = [newId(), newId(), newId()]
+  for (const [at, name] of ["王建国", "张志强", "赵春生"].entries()) {
+    const { id: personId } = await db().person.create({ data: { name, sex: "MALE" } })
+    await db().participation.create({ data: { id: ids[at], eventId, personId, category: "DEPUTY", listNumber: at } })
+  }
+  const nights = { arrivesOn: "2027-01-11", leavesOn: "2027-01-13" }
+  const { id: hotelId } = await db().hotel.create({ data: { eventId, name: "云溪宾馆" } })
+  const { id: roomId } = await db().hotelRoom.create({
+    data: { hotelId, floor: "2", number: "201", beds: 2, priceFen: 26_000 },
+  })
+  await db().bedNeed.createMany({ data: ids.map((participationId) => ({ participationId, ...nights })) })
+  for (const bed of [1, 2])
+    await db().stay.create({ data: { participationId: ids[bed - 1], roomId, bed, sharesAs: "MALE", ...nights } })
+  for (const [day, came] of [
+    ["12", ids],
+    ["13", ids.slice(0, 2)],
+  ] as const) {
+    const startsAt = new Date(`2027-01-${day}T09:00+08:00`)
+    const endsAt = new Date(`2027-01-${day}T12:00+08:00`)
+    await db().sitting.create({
+      data: { eventId, name: "午餐", startsAt, endsAt, priceFen: 6050, served: came.length },
+    })
+    const times = { at: startsAt, scannedAt: startsAt, receivedAt: startsAt, byId: "", byName: "" }
+    const create = came.map((id, at) => ({
+      ...times,
+      nonce: id,
+      number: at + 1,
+      participationId: id,
+      kind: "IN",
+      way: "paper",
+    }))
+    await db().register.create({
+      data: { eventId, meetingId: newId(), startsAt, endedAt: endsAt, memberIds: ids, entries: { create } },
+    })
+  }
+  return ids
+}
+
+test("a meeting is budgeted from its plan, settled from what happened, and then only corrected", async () => {
+  const admin = await makeUser("管理员", "ADMINISTRATOR")
+  const details = { title: "大会", shortTitle: "", startsOn: "2027-01-12", endsOn: "2027-01-13", zone: "Asia/Shanghai" }
+  const { eventId } = must("event", await createEvent(admin, details))
+  const checker = await makeUser("审核", "CHECKER", { eventId })
+  const clerk = await makeUser("经办", "CLERK", { eventId })
+  const ids = await fill(eventId)
+  const costs = async (id = eventId) => must("costs", (await costsFor(admin, id))?.costs ?? undefined)
+  const sign = async (stage: Stage, now: Date, note = "") =>
+    codeOf(await signCosts(admin, { eventId, stage, note, seen: figuresMark((await costs()).present[stage]) }, now))
+  const print = (actor = admin) =>
+    printCosts(actor, { eventId, paper: "subsidies", format: "xlsx" }, { now: AFTER, locale: "zh-CN" })
+
+  must("account", await saveCostAccount(admin, costAccountAsk.parse({ eventId, meetingClass: 3, subsidy: "120" })))
+  const hall = costItemAsk.parse({ eventId, part: "other", title: "场租", budget: "600", actual: "700.05" })
+  must("item", await saveCostItem(admin, hall))
+  must("claims", await setSubsidyClaims(admin, { eventId, participationIds: ids.slice(1), known: [] }))
+  await expectFileAgrees(eventId)
+  const quota = { meetingClass: 3, validFrom: "2027-01-01", lodging: "200", meals: "60", other: "40" }
+  must("quota", await saveQuota(admin, quotaAsk.parse(quota)))
+  const { budget, settlement } = (await costs()).present
+  const figures = ({ lines }: typeof budget) => lines.map(({ kind, quantity, fen }) => `${kind} ${quantity} ${fen}`)
+  expect(figures(budget)).toEqual([
+    "nights 2 52000",
+    "unbooked 2 26000",
+    "meals 6 36300",
+    "item 0 60000",
+    "subsidy 2 24000",
+    "subsidy 2 24000",
+  ])
+  expect(figures(settlement)).toEqual([
+    "nights 2 52000",
+    "meals 5 30250",
+    "item 0 70005",
+    "subsidy 2 24000",
+    "subsidy 1 12000",
+  ])
+  expect([againstQuota(budget), againstQuota(settlement)]).toEqual([
+    { capped: 174_300, ceiling: 180_000, over: 0 },
+    { capped: 152_255, ceiling: 150_000, over: 2255 },
+  ])
+  expect(await costsFor(clerk, eventId)).toBeNull()
+  expect(codeOf(await print(checker))).toBe("no_such_event")
+
+  expect([await sign("budget", BEFORE), await sign("budget", BEFORE), await sign("settlement", BEFORE)]).toEqual([
+    "ok",
+    "ok",
+    "costs_too_early",
+  ])
+  must("days", await setSubsidyDays(admin, { eventId, participationId: ids[1], days: 3 }))
+  const stale = { eventId, stage: "settlement", note: "说明", seen: figuresMark(settlement) } as const
+  expect(codeOf(await signCosts(admin, stale, AFTER))).toBe("costs_changed")
+  expect([
+    await sign("settlement", AFTER),
+    await sign("settlement", AFTER, "一人缺席"),
+    await sign("settlement", AFTER, "再次"),
+  ]).toEqual(["costs_over_quota", "ok", "costs_settled"])
+  expect(codeOf(await saveCostItem(admin, hall))).toBe("costs_settled")
+  must("quota", await saveQuota(admin, quotaAsk.parse({ ...quota, lodging: "900" })))
+  const correction = { eventId, after: 5, part: "subsidy", participationId: ids[2], amount: "120", reason: "补签一天" }
+  must("correction", await correctCosts(admin, correctCostsAsk.parse(correction), AFTER))
+  const settled = must("settlement", (await costs()).signed.settlement ?? undefined)
+  expect([againstQuota(settled).over, officeFenOf(settled.lines)]).toEqual([2255, 152_255 + 60_000])
+
+  const where = { statementId: settled.id }
+  const { id: _, ...line } = await db().costLine.findFirstOrThrow({ where: { ...where, number: 1 } })
+  for (const write of [
+    () => db().costLine.updateMany({ where, data: { fen: 1 } }),
+    () => db().costLine.deleteMany({ where }),
+    () => db().costLine.create({ data: { ...line, number: 7 } }),
+    () => db().costStatement.update({ where: { id: settled.id }, data: { lineCount: 9 } }),
+    () => db().costStatement.delete({ where: { id: settled.id } }),
+  ])
+    await expect(write()).rejects.toThrow(/only by correcting entries/)
+
+  const sheet = async () => textInFile(Buffer.from(must("list", await print()).bytes))
+  expect(await sheet()).toContain("赵春生")
+  must("erasure", await erasePerson(admin, { eventId, participationId: ids[2] }))
+  expect(await sheet()).not.toContain("赵春生")
+
+  const file = await eventFileOf(must("desk", (await costsFor(admin, eventId)) ?? undefined).event, true, AFTER)
+  const same = must("import", await importEvent(admin, file, { startsOn: "", title: "" }, AFTER))
+  expect(figures((await costs(same.eventId)).signed.settlement)).toEqual(figures(settled))
+  const next = must("copy", await importEvent(admin, file, { startsOn: "2028-01-11", title: "" }, AFTER))
+  expect(await costs(next.eventId)).toMatchObject({
+    signed: { settlement: null },
+    items: [{ actualFen: null }],
+    claims: [{ days: null }],
+  })
+  expect(codeOf(await deleteEvent(admin, same.eventId))).toBe("ok")
+})

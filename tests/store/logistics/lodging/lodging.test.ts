@@ -1,0 +1,253 @@
+import { expect, test } from "vitest"
+import { coverageFor } from "@/lib/workflows/coverage/queries"
+import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
+import { eventFileOf } from "@/lib/workflows/event-file/store/export"
+import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { allocationProposal, lodgingFor } from "@/lib/logistics/lodging/queries/desk"
+import { handbookParts } from "@/lib/logistics/lodging/queries/handbook"
+import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
+import { search } from "@/lib/logistics/lodging/queries/search"
+import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
+import { type LodgingImport, lodgingPaperAsk, saveNeedAsk, saveRoomsAsk } from "@/lib/logistics/lodging/schema/asks"
+import { saveBill } from "@/lib/logistics/lodging/store/bill"
+import { copyHotel, removeHotel, saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
+import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
+import { saveGroupNeed, saveNeed } from "@/lib/logistics/lodging/store/needs"
+import { printLodging } from "@/lib/logistics/lodging/store/paper"
+import { adoptAllocation, moveGuests, restoreStays } from "@/lib/logistics/lodging/store/stays"
+import { db } from "@/lib/platform/db"
+import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
+import { freshDatabase } from "@/tests/support/database"
+import { textOf } from "@/tests/support/pdf-text"
+import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
+import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
+
+freshDatabase()
+const when = { now: NOW, locale: "zh-CN" } as const
+const nights = { arrivesOn: "2027-01-12", leavesOn: "2027-01-14" }
+
+/** 李龚, 王伟 and 张三 are men and 赵四 is a woman. All need a bed in a hotel with three twin rooms. */
+async function lodged(name: string) {
+  const late = await lateDesk()
+  const { eventId, organiser, people } = late.session
+  await db().participation.updateMany({ where: { eventId }, data: { wheelchair: false } })
+  for (const [who, id] of Object.entries(people))
+    await db().person.updateMany({
+      where: { participations: { some: { id } } },
+      data: { sex: who === "赵四" ? "FEMALE" : "MALE" },
+    })
+  const { id: hotelId } = accepted(
+    await saveHotel(organiser, { eventId, hotelId: null, name, address: "", phone: "" }, NOW),
+  )
+  accepted(
+    await saveRooms(
+      organiser,
+      saveRoomsAsk.parse({ eventId, hotelId, numbers: "301-302 401", beds: 2, price: "280" }),
+      NOW,
+    ),
+  )
+  accepted(await saveGroupNeed(organiser, { eventId, groups: ["DEPUTY"], ...nights }, NOW))
+  const state = async () => (await lodgingFor(organiser, eventId, NOW)) ?? expect.unreachable()
+  const { event, lodging } = await state()
+  const roomId = (number: string) => lodging.rooms.find((room) => room.number === number)?.id ?? ""
+  const rooms = async () => {
+    const now = (await state()).lodging
+    return Object.fromEntries(
+      now.participants.flatMap(({ id, name: who }) => {
+        const stay = lodgedOf(now).get(id)
+        return stay ? [[who, stay.room.number]] : []
+      }),
+    )
+  }
+  const upload = async (what: LodgingImport, bytes: Uint8Array, file = "表.csv") => {
+    const ask = { eventId, what, file: { name: file, bytes }, choices: null }
+    const { rows, digest } = accepted(await previewLodgingFile(organiser, ask, NOW))
+    const outcome = codeOf(await importLodgingFile(organiser, { ...ask, digest }, NOW))
+    return [...rows.map(({ status, problems }) => [status, ...problems.map(({ code }) => code)].join(" ")), outcome]
+  }
+  const found = async () => {
+    forgetFindings(eventId)
+    return (await findingStream(event, db())).findings.filter(({ noun }) => noun === "lodging").map(({ code }) => code)
+  }
+  const usual = () => upload("guests", Buffer.from("房号,姓名\n301,李龚、王伟\n302,张三\n401,赵四"))
+  return { ...late, ...late.session, event, hotelId, state, roomId, rooms, upload, found, usual }
+}
+
+test("a proposal is adopted once, changed by hand and taken back, and the database holds the rules", async () => {
+  const { eventId, event, organiser, clerk, outsider, people, hotelId, roomId, rooms, found, state } =
+    await lodged("云溪宾馆")
+  expect(await found()).toEqual(["bed_missing"])
+  expect((await waitingFor(organiser, NOW)).map(({ sentence }) => sentence)).toContain("4 人尚未安排房间")
+  const ask = { eventId, scope: "rest", seen: (await allocationProposal(event, "rest", NOW)).seen } as const
+  expect([
+    await rooms(),
+    codeOf(await adoptAllocation(clerk, ask, NOW)),
+    await lodgingFor(outsider, eventId, NOW),
+  ]).toEqual([{}, "not_allowed", null])
+  accepted(await adoptAllocation(organiser, ask, NOW))
+  expect(codeOf(await adoptAllocation(organiser, ask, NOW))).toBe("changed_meanwhile")
+  const first = await rooms()
+  expect([first.李龚 === first.王伟, new Set(Object.values(first)).size, await found()]).toEqual([true, 3, []])
+  const holds = () => db().occupancy.count({ where: { eventId, subjectKind: "BED", exclusive: true } })
+  expect(await holds()).toBe(4)
+
+  const move = (who: string, to: string) =>
+    moveGuests(
+      organiser,
+      { eventId, moves: [{ participationId: people[who], was: roomId(first[who]), roomId: roomId(to), pinned: true }] },
+      NOW,
+    )
+  expect(await move("赵四", first.张三)).toMatchObject({ refusal: { code: "bed_refused", why: "other_sex" } })
+  const { back, toCall } = accepted(await move("王伟", first.张三))
+  const mails = (await db().outboxMessage.findMany({ where: { kind: "lodging" } })).map(({ payload }) => payload)
+  expect([toCall, mails.find(({ name }) => name === "李龚").text]).toEqual([
+    ["王伟"],
+    expect.stringContaining(`云溪宾馆 ${first.李龚}`),
+  ])
+  expect(codeOf(await move("王伟", first.张三))).toBe("changed_meanwhile")
+  accepted(await restoreStays(organiser, { eventId, back }, NOW))
+  expect(await rooms()).toEqual(first)
+
+  const force = (data: object) => db().stay.update({ where: { participationId: people.赵四 }, data })
+  await expect(force({ roomId: roomId(first.张三), bed: 2 })).rejects.toThrow(/stay_one_sex_in_a_room/)
+  await expect(force({ bed: 3 })).rejects.toThrow(/no such bed/)
+  const fewer = saveRoomsAsk.parse({ eventId, hotelId, numbers: first.李龚, beds: 1 })
+  expect(codeOf(await saveRooms(organiser, fewer, NOW))).toBe("beds_below_guests")
+
+  const need = (more: object) =>
+    saveNeed(
+      organiser,
+      saveNeedAsk.parse({ eventId, participationId: people.赵四, how: "bed", ...nights, ...more }),
+      NOW,
+    )
+  expect(codeOf(await need({ leavesOn: "2027-01-11" }))).toBe("stay_ends_first")
+  accepted(await need({ arrivesAt: "02:00" }))
+  expect(lodgedOf((await state()).lodging).get(people.赵四)?.arrivesOn).toBe("2027-01-11")
+  const lines = [
+    { night: "2027-01-11", rooms: 1, amount: "280" },
+    { night: "2027-01-12", rooms: 3, amount: "840.00" },
+  ]
+  accepted(await saveBill(organiser, { eventId, hotelId, lines }, NOW))
+  expect(await found()).toEqual([])
+  accepted(await saveBill(organiser, { eventId, hotelId, lines: [{ ...lines[1], amount: "1,120" }] }, NOW))
+  await db().person.updateMany({ where: { participations: { some: { id: people.王伟 } } }, data: { sex: "FEMALE" } })
+  expect((await found()).sort()).toEqual(["bed_unsuited", "hotel_bill_differs", "room_mixed"])
+  const mended = await allocationProposal(event, "rest", NOW)
+  expect([...mended.changes]).toMatchObject([[people.王伟, { roomId: roomId(first.赵四) }]])
+
+  await db().stay.delete({ where: { participationId: people.张三 } })
+  expect(await holds()).toBe(3)
+  accepted(await removeHotel(organiser, { eventId, hotelId }, NOW))
+  expect(await holds()).toBe(0)
+})
+
+test("lists are imported as they come and read back unchanged, and another event cannot have the same rooms", async () => {
+  const { eventId, event, organiser, hotelId, rooms, upload, usual, state, found } = await lodged("东湖饭店")
+  expect(await usual()).toEqual(["update", "update", "update", "update", "accepted"])
+  const list = "房号,姓名\n302,李龚\n301,张三\n301,赵四\n505,周海燕\n302,无此人"
+  expect(await upload("guests", Buffer.from(list))).toEqual([
+    "update",
+    "update",
+    "error bed_refused",
+    "create stay_assumed hotel_room_added",
+    "error not_on_list",
+    "accepted",
+  ])
+  expect(await rooms()).toEqual({ 李龚: "302", 王伟: "301", 张三: "301", 赵四: "401", 周海燕: "505" })
+  const print = async (ask: object) =>
+    accepted(await printLodging(organiser, lodgingPaperAsk.parse({ eventId, ...ask }), when)).bytes
+  for (const [list, what] of [
+    ["desk", "guests"],
+    ["rooms", "rooms"],
+  ] as const) {
+    const read = await upload(what, await print({ list, format: "xlsx" }), "表.xlsx")
+    expect([...new Set(read)], list).toEqual(["unchanged", "nothing_to_import"])
+  }
+  const [page] = await textOf(await print({ list: "envelopes" }))
+  expect(
+    page.boxes
+      .map(({ text }) => text)
+      .join("")
+      .replace(/\s/g, ""),
+  ).toMatch(/周海燕505/)
+  const hits = await search({ actor: organiser, event, query: "301", locale: "zh-CN", best: (items) => [...items] })
+  expect(hits).toMatchObject([{ text: "东湖饭店 301", aside: expect.stringContaining("王伟") }])
+  const { lodging } = await state()
+  const book = (readers: string) =>
+    JSON.stringify(handbookParts({ event, locale: "zh-CN", readers }, { lodging, ...lodging }))
+  expect(
+    ["STAFF", "DEPUTY", "OBSERVER", "PRESS"].map(
+      (readers) => ['"505"', '"401"', "东湖"].filter((text) => book(readers).includes(text)).length,
+    ),
+  ).toEqual([3, 2, 1, 0])
+
+  const other = await lodged("东湖 饭店")
+  expect(codeOf(await copyHotel(other.organiser, { eventId: other.eventId, hotelId }, NOW))).toBe("no_such_hotel")
+  expect((await other.usual()).slice(-2)).toEqual(["error bed_refused", "nothing_to_import"])
+  expect((await allocationProposal(other.event, "rest", NOW)).shortages.size).toBe(4)
+  accepted(await saveHotel(organiser, { eventId, hotelId, name: "西湖饭店", address: "", phone: "" }, NOW))
+  expect((await other.usual()).at(-1)).toBe("accepted")
+
+  // An event's file holds its beds again, as contested. Next year's copy has the rooms and the delegations' nights, and no guests.
+  const file = await eventFileOf(event, true, NOW)
+  const copyOf = async (startsOn: string) => {
+    const copy = accepted(await importEvent(organiser, file, { startsOn, title: "" }, NOW))
+    const held = await db().occupancy.count({ where: { eventId: copy.eventId, subjectKind: "BED", exclusive: false } })
+    const {
+      rooms: copied,
+      needs,
+      stays,
+    } = (await lodgingFor(organiser, copy.eventId, NOW))?.lodging ?? expect.unreachable()
+    return [copied.length, needs[0]?.arrivesOn, stays.length, held]
+  }
+  expect([await copyOf(""), await copyOf("2028-01-12")]).toEqual([
+    [4, "2027-01-12", 5, 5],
+    [4, "2028-01-11", 0, 0],
+  ])
+  expect(await found()).toEqual(["bed_held_twice"])
+})
+
+test("a substitute of the other sex gets a bed that suits, and undoing gives the old one back", async () => {
+  const { eventId, organiser, idOf, asked, desk, confirm, rooms, usual, roomId, found } = await lodged("南山宾馆")
+  await usual()
+  // Only those who are no deputies can send a substitute.
+  await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
+  accepted(await saveGroupNeed(organiser, { eventId, groups: ["OBSERVER"], ...nights }, NOW))
+  const happened = {
+    what: "substitute",
+    who: idOf("王伟"),
+    scope: "event",
+    approvedBy: "郑主任",
+    name: "韩雪梅",
+    post: "副镇长",
+  }
+  expect(saidBy((await desk(asked(happened))).lines, "lodging.beds")).toEqual([
+    "退掉王伟在南山宾馆 301 的床位 2 晚",
+    "韩雪梅需要住宿，选择性别后方可安排房间",
+    "请将以上变动告知宾馆总台",
+  ])
+  const ask = asked(happened, { answers: { "lodging:sex": "FEMALE" } })
+  expect(saidBy((await desk(ask)).lines, "lodging.beds")[2]).toMatch(
+    /韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/,
+  )
+  const { changeId } = accepted(await confirm(ask, { publish: false }))
+  expect([await rooms(), await found()]).toEqual([{ 李龚: "301", 张三: "302", 赵四: "401", 韩雪梅: "401" }, []])
+  accepted(await undoChange(organiser, { eventId, changeId }, later(6), "zh-CN"))
+  expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })
+
+  // A leave that keeps the bed leaves it to the table of coverage, where a hole is filled too.
+  const leave = { what: "leave", who: idOf("赵四"), scope: "event", reason: "住院", approvedBy: "郑主任" }
+  accepted(await confirm(asked(leave, { answers: { [`lodging:release ${idOf("赵四")}`]: "" } }), { publish: false }))
+  expect(await found()).toEqual(["bed_left_behind"])
+  accepted(await releaseLeftBehind(organiser, { eventId }, NOW))
+  const id = idOf("周海燕")
+  accepted(await saveNeed(organiser, saveNeedAsk.parse({ eventId, participationId: id, how: "bed", ...nights }), NOW))
+  forgetFindings(eventId)
+  const table = await coverageFor(organiser, eventId, { day: "", group: "", person: id }, when)
+  const fillings = table?.chosen?.holes.find(({ column }) => column === "bed")?.fillings
+  expect(fillings?.map(({ key }) => key)).toEqual([roomId("302"), roomId("401")])
+  accepted(await fillHoles(organiser, { eventId, id, chosen: [{ column: "bed", key: roomId("302") }] }, NOW))
+  expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 周海燕: "302" })
+})

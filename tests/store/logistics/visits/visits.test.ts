@@ -1,0 +1,249 @@
+import { beforeAll, expect, test } from "vitest"
+import { must } from "@/lib/cli/demo/must"
+import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
+import { correctCostsAsk } from "@/lib/logistics/costs/schema/asks"
+import { correctCosts } from "@/lib/logistics/costs/store/statement"
+import { findPersons } from "@/lib/core/directory/queries/people"
+import { eventFileOf } from "@/lib/workflows/event-file/store/export"
+import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { eventsOf } from "@/lib/core/events/queries/list"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
+import { db } from "@/lib/platform/db"
+import { erasePerson } from "@/lib/workflows/privacy/store/erase"
+import { searchFor } from "@/lib/workflows/search/queries/search"
+import { officeEntries } from "@/lib/workflows/today/queries/calendar"
+import { visitFor } from "@/lib/logistics/visits/queries/visit"
+import { visitMark } from "@/lib/logistics/visits/rules/approval"
+import {
+  addPeopleAsk,
+  createVisitAsk,
+  letterAsk,
+  stopAsk,
+  updateVisitAsk,
+  visitRideAsk,
+  visitRoomAsk,
+} from "@/lib/logistics/visits/schema/asks"
+import { askApproval, decideVisit, enterPaperApproval, settleVisit } from "@/lib/logistics/visits/store/approval"
+import { saveLetter } from "@/lib/logistics/visits/store/letter"
+import { saveVisitRide, saveVisitRoom } from "@/lib/logistics/visits/store/logistics"
+import { printVisit } from "@/lib/logistics/visits/store/papers"
+import { addVisitPeople, removeVisitPerson } from "@/lib/logistics/visits/store/people"
+import { saveStop } from "@/lib/logistics/visits/store/programme"
+import { cancelVisit, createVisit, deleteVisit, updateVisit } from "@/lib/logistics/visits/store/visit"
+import { freshDatabase } from "@/tests/support/database"
+import { expectFileAgrees } from "@/tests/support/file-agrees"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const DAY = "2027-03-09"
+const BEFORE = new Date("2027-03-02T10:00+08:00")
+const AFTER = new Date("2027-03-11T10:00+08:00")
+const WEEK = { from: toMinutes(BEFORE), to: toMinutes(AFTER) + 7 * 1440 }
+const codeOf = (outcome: Outcome<unknown>): string => (outcome.ok ? "ok" : outcome.refusal.code)
+
+let clerk: UserActor
+let checker: UserActor
+let admin: UserActor
+beforeAll(async () => {
+  clerk = await makeUser("苏波", "CLERK")
+  checker = await makeUser("陈国平", "CHECKER")
+  admin = await makeUser("管理员", "ADMINISTRATOR")
+})
+
+const read = async (eventId: string) => must("visit", (await visitFor(admin, eventId, BEFORE)) ?? undefined)
+const seen = async (eventId: string) => ({ eventId, seen: visitMark((await read(eventId)).visit), opinion: "" })
+const addPeople = (eventId: string, side: string, names: string) =>
+  addVisitPeople(clerk, addPeopleAsk.parse({ eventId, side, names }), BEFORE)
+const holds = (eventId: string) =>
+  db().occupancy.findMany({ where: { eventId, cause: "VISIT" }, orderBy: { from: "asc" } })
+const waits = async (actor: UserActor, eventId: string, now: Date) =>
+  (await waitingFor(actor, now))
+    .filter(({ id, code }) => id === eventId && code.startsWith("visit_"))
+    .map(({ code }) => code)
+
+/** Four guests and four hosts, with a talk, a working lunch and a dinner that the guests pay. It has no letter. */
+async function reception(unit: string) {
+  const fields = {
+    kind: "reception",
+    unit,
+    purpose: "考察",
+    startsOn: DAY,
+    endsOn: "2027-03-10",
+    contact: "13900001111",
+  }
+  const { eventId } = must("visit", await createVisit(clerk, createVisitAsk.parse(fields), BEFORE))
+  must("guests", await addPeople(eventId, "guest", "顾明远 男 副主任\n叶文清 女 主任\n邵立新 男 科长\n卢晓芸 女 科员"))
+  must("hosts", await addPeople(eventId, "host", "王建国 主任\n李秀兰 副主任\n张志强 科长\n赵春生 科员"))
+  const hostIds = (await read(eventId)).visit.hosts.map(({ id }) => id)
+  const rows = [
+    { title: "座谈", from: "09:00", to: "11:00", attendeeIds: hostIds },
+    { title: "午餐", from: "12:00", to: "13:00", attendeeIds: hostIds.slice(0, 3), meal: { price: "80.50" } },
+    { title: "晚餐", from: "18:00", to: "19:00", meal: { price: "60", paidBy: "guests" } },
+  ]
+  for (const row of rows) must(row.title, await saveStop(clerk, stopAsk.parse({ ...row, eventId, day: DAY }), BEFORE))
+  const letter = letterAsk.parse({ eventId, kind: "letter", number: "第12号", datedOn: "2027-03-01", guests: 5 })
+  return { eventId, fields, hostIds, letter }
+}
+
+test("a reception needs its letter and its approval, and once settled changes only by further entries", async () => {
+  const { eventId, fields, letter, hostIds } = await reception("临江市人大常委会")
+  expect(await createVisit(clerk, createVisitAsk.parse(fields), BEFORE)).toEqual({ ok: true, value: { eventId } })
+  const ask = () => askApproval(clerk, { eventId, approverId: checker.id }, BEFORE)
+  expect(await ask()).toMatchObject({ refusal: { code: "visit_breaks_rule", kind: "visit_without_letter" } })
+  await expectFileAgrees(eventId)
+  expect(codeOf(await saveLetter(clerk, { ...letter, file: new File(["x"], "机密函.pdf") }, BEFORE))).toBe(
+    "visit_scan_classified",
+  )
+  must("letter", await saveLetter(clerk, { ...letter, file: new File(["scan"], "公函.pdf") }, BEFORE))
+  must("request", await ask())
+  expect(await waits(checker, eventId, BEFORE)).toEqual(["visit_to_decide"])
+  const first = await seen(eventId)
+  expect(codeOf(await decideVisit(clerk, { ...first, approve: true }, BEFORE))).toBe("visit_not_asked")
+  expect(codeOf(await decideVisit(checker, { ...first, seen: "older", approve: true }, BEFORE))).toBe("costs_changed")
+  await db().person.updateMany({ where: { name: "赵春生" }, data: { email: "zhao@example.cn" } })
+  must("approval", await decideVisit(checker, { ...first, approve: true }, BEFORE))
+  expect((await read(eventId)).visit.approval).toMatchObject({ visitors: 4, officeFen: 7 * 8050 })
+  const person = { eventId, participationId: hostIds[0], now: toMinutes(BEFORE), meetings: [], stateOf: () => ({}) }
+  const lines = (await linesOfPerson(person)).filter(({ noun }) => noun === "visits")
+  expect(lines.map(({ sentence }) => [sentence.key, sentence.values.what])).toEqual([
+    ["own.stop", "座谈"],
+    ["own.stop", "午餐"],
+  ])
+
+  expect(codeOf(await settleVisit(clerk, first, BEFORE))).toBe("costs_too_early")
+  must("fifth guest", await addPeople(eventId, "guest", "倪建业"))
+  expect(codeOf(await settleVisit(clerk, await seen(eventId), AFTER))).toBe("visit_unapproved")
+  const onPaper = { ...(await seen(eventId)), approverName: "王建国", decidedOn: DAY }
+  must("approval", await enterPaperApproval(clerk, onPaper, AFTER))
+  expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_settle"])
+  must("settlement", await settleVisit(clerk, await seen(eventId), AFTER))
+  expect(codeOf(await addPeople(eventId, "guest", "温雅琴"))).toBe("costs_settled")
+  expect((await read(eventId)).visit.owedFen).toBe(5 * 6000)
+  expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_collect"])
+  const payment = correctCostsAsk.parse({ eventId, after: 2, part: "collected", amount: "300", reason: "收据 7" })
+  expect([await correctCosts(clerk, payment, AFTER), await correctCosts(clerk, payment, AFTER)].map(codeOf)).toEqual([
+    "ok",
+    "changed_meanwhile",
+  ])
+  expect(await waits(clerk, eventId, AFTER)).toEqual([])
+
+  const paper = async (which: "list" | "letter") =>
+    textInFile(
+      Buffer.from(
+        must(which, await printVisit(clerk, { eventId, paper: which, format: "pdf" }, { now: AFTER, locale: "zh-CN" }))
+          .bytes,
+      ),
+    )
+  expect(await paper("list")).toMatch(/顾明远.*倪建业.*644\.00/s)
+  must("overpayment", await correctCosts(clerk, { ...payment, after: 3 }, AFTER))
+  expect(await paper("list")).toMatch(/应退还来宾\s*300\.00/)
+  expect(await paper("letter")).toBe("scan")
+  must("erasure", await erasePerson(admin, { eventId, participationId: (await read(eventId)).visit.visitors[0].id }))
+  expect(await paper("list")).not.toContain("顾明远")
+})
+
+test("a visit is known to its members, its programme to the office, and its guests to no directory", async () => {
+  const { eventId } = await reception("青川县人大常委会")
+  const stranger = await makeUser("周海燕", "ORGANISER")
+  const door = await makeUser("门岗", "DOOR", { eventId })
+  await db().eventMember.create({ data: { eventId, userId: checker.id } })
+  expect([await visitFor(stranger, eventId, BEFORE), await visitFor(door, eventId, BEFORE)]).toEqual([null, null])
+  expect(await visitFor(checker, eventId, BEFORE)).toMatchObject({ mayEdit: false, visit: { contact: "" } })
+  const guests = addPeopleAsk.parse({ eventId, side: "guest", names: "温雅琴" })
+  const refused = await Promise.all([stranger, checker].map((actor) => addVisitPeople(actor, guests, BEFORE)))
+  expect(refused.map(codeOf)).toEqual(["no_such_event", "not_allowed"])
+  expect(await eventsOf(admin)).toEqual([])
+  for (const actor of [admin, clerk]) {
+    expect(await findPersons(actor, "叶文清", 5)).toEqual([])
+    expect(await findPersons(actor, "李秀兰", 5)).not.toEqual([])
+  }
+  expect((await searchFor(clerk, null, "青川")).map(({ href }) => href)).toEqual([`/visits/${eventId}`])
+  expect(await searchFor(stranger, null, "叶文清")).toEqual([])
+  const talk = async (actor: UserActor) =>
+    (await officeEntries(actor, WEEK)).find(({ title }) => title === "青川县人大常委会来访 · 座谈")
+  expect((await talk(clerk))?.people).toHaveLength(4)
+  expect((await talk(stranger))?.people).toEqual([])
+  expect(await talk(door)).toBeUndefined()
+})
+
+test("hosts, beds and cars follow the visit when it changes, is copied, is called off and is deleted", async () => {
+  const { eventId, fields, hostIds } = await reception("白河区人大常委会")
+  const { visit, event } = await read(eventId)
+  const busy = await outsideHolds(db(), {
+    eventId: "another",
+    within: WEEK,
+    rooms: [],
+    participants: visit.hosts.slice(3),
+  })
+  expect(busy.map(({ title }) => title)).toEqual(["白河区人大常委会来访 · 座谈"])
+  const bed = (at: number) => {
+    const room = { hotel: "云溪宾馆", room: "201", beds: 2, price: "260", arrivesOn: DAY, leavesOn: "2027-03-10" }
+    return saveVisitRoom(
+      clerk,
+      visitRoomAsk.parse({ ...room, eventId, participationId: visit.visitors[at].id }),
+      BEFORE,
+    )
+  }
+  expect([await bed(0), await bed(1), await bed(2)].map(({ ok }) => ok)).toEqual([true, false, true])
+  const ride = visitRideAsk.parse({
+    eventId,
+    fromId: "机关",
+    toId: "东山镇",
+    day: DAY,
+    time: "14:00",
+    attendeeIds: hostIds.slice(0, 1),
+  })
+  expect([await saveVisitRide(clerk, ride, BEFORE), await saveVisitRide(clerk, ride, BEFORE)].map(codeOf)).toEqual([
+    "ok",
+    "visit_ride_exists",
+  ])
+  for (const participationId of [visit.visitors[3].id, hostIds[0]])
+    must("removal", await removeVisitPerson(clerk, { eventId, participationId }, BEFORE))
+  expect((await read(eventId)).requests).toMatchObject([{ groupCount: 3, riders: [], payer: { id: eventId } }])
+  expect(await holds(eventId)).toHaveLength(5)
+
+  const copy = must(
+    "copy",
+    await importEvent(admin, await eventFileOf(event, true, BEFORE), { startsOn: "2028-03-07", title: "" }, BEFORE),
+  )
+  expect((await read(copy.eventId)).visit).toMatchObject({
+    state: "preparing",
+    letter: null,
+    lines: [{ fen: 5 * 8050 }, { fen: 3 * 6000 }],
+  })
+  expect((await holds(copy.eventId))[0].from).toEqual(new Date("2028-03-07T09:00+08:00"))
+
+  const later = updateVisitAsk.parse({
+    ...fields,
+    eventId,
+    revision: 0,
+    handlerName: "苏波",
+    startsOn: "2027-03-16",
+    endsOn: "",
+    shift: true,
+  })
+  expect([await updateVisit(clerk, later, BEFORE), await updateVisit(clerk, later, BEFORE)].map(codeOf)).toEqual([
+    "ok",
+    "changed_meanwhile",
+  ])
+  expect((await holds(eventId))[0].from).toEqual(new Date("2027-03-16T09:00+08:00"))
+  expect((await read(eventId)).findings.find(({ code }) => code === "visit_outside_days")?.sentence.values.count).toBe(
+    3,
+  )
+
+  expect(codeOf(await deleteVisit(clerk, { eventId }, BEFORE))).toBe("visit_not_cancelled")
+  must("cancelling", await cancelVisit(clerk, { eventId, cancelled: true }, BEFORE))
+  expect(await db().occupancy.count({ where: { eventId } })).toBe(0)
+  expect(await read(eventId)).toMatchObject({ requests: [], findings: [], visit: { stays: [] } })
+  must("restoring", await cancelVisit(clerk, { eventId, cancelled: false }, BEFORE))
+  expect(await holds(eventId)).toHaveLength(5)
+  must("cancelling", await cancelVisit(clerk, { eventId, cancelled: true }, BEFORE))
+  must("deleting", await deleteVisit(clerk, { eventId }, BEFORE))
+  expect(await db().person.count({ where: { id: { in: visit.visitors.map(({ personId }) => personId) } } })).toBe(0)
+})

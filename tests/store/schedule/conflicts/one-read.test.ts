@@ -1,0 +1,40 @@
+import { expect, test } from "vitest"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { createMeeting } from "@/lib/core/meetings/store/create"
+import { moveMeeting } from "@/lib/core/meetings/store/move"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { freshDatabase } from "@/tests/support/database"
+import { readsOf, statementsOf } from "@/tests/support/statements"
+import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
+
+freshDatabase()
+
+const TABLES = ["Event", "Meeting", "Participation", "Room"]
+const counted = (statements: readonly string[]) => TABLES.map((table) => `${table} ${readsOf(table, statements)}`)
+
+test("a changed meeting reads the plan once: the event is locked once, meetings and people are read once", async () => {
+  const { eventId, actor } = await event()
+  const hall = await room()
+  const other = await room()
+  await deputy(eventId)
+  const all = { scopeText: "全体代表" }
+  const made = await changePlan(createMeeting)(actor, ask(eventId, "一", "09:00-10:00", hall, all))
+  if (!made.ok) throw new Error(made.refusal.code)
+  const meetingId = made.value.id
+  const from = minutesAt("14:00")
+  const to = minutesAt("15:00")
+  const move = { eventId, meetingId, revision: 0, family: true, roomId: other, from, to }
+  const moved = await statementsOf(async () =>
+    expect(await changePlan(moveMeeting)(actor, move)).toMatchObject({ ok: true }),
+  )
+  // The lock, and the event with its settings; the meetings once, and whether another event meets at that time; all rooms,
+  // and the margins of those that were locked.
+  expect(counted(moved)).toEqual(["Event 2", "Meeting 2", "Participation 1", "Room 2"])
+  expect(moved.filter((text) => text.includes("FOR UPDATE"))).toHaveLength(1)
+  const fields = { ...ask(eventId, "一", "16:00-17:00", hall, all), meetingId, revision: 1 }
+  const updated = await statementsOf(async () =>
+    expect(await changePlan(updateMeeting)(actor, fields)).toMatchObject({ ok: true }),
+  )
+  // The meeting itself is read again with what the form made of it.
+  expect(counted(updated).filter((one) => !one.startsWith("Meeting"))).toEqual(["Event 2", "Participation 1", "Room 2"])
+})

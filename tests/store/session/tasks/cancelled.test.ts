@@ -1,0 +1,101 @@
+import { expect, test } from "vitest"
+import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { db } from "@/lib/platform/db"
+import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
+import { ownTasks, taskDesk } from "@/lib/session/tasks/queries/tasks"
+import { printTasks } from "@/lib/session/tasks/store/papers"
+import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
+import { freshDatabase } from "@/tests/support/database"
+import { textOf } from "@/tests/support/pdf-text"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { plenaryWithStaff } from "./stage"
+
+freshDatabase()
+const dueAt = "2027-01-11T09:00:00.000Z"
+const LATER = new Date("2027-01-12T02:00:00Z")
+const titles = (tasks: readonly { title: string }[]) => tasks.map(({ title }) => title).sort()
+
+/** The plenary has an open and a finished task, and the event an open one. */
+async function withTasks() {
+  const stage = await plenaryWithStaff()
+  const { eventId, actor, addTask } = stage
+  const openId = await addTask("摆放桌牌", { dueAt })
+  await addTask("预订车辆", { dueAt, meetingId: null })
+  const taskId = await addTask("发出通知", { dueAt })
+  accepted(await finishTask(actor, { eventId, taskId, result: "已发" }, LATER))
+  return { ...stage, openId }
+}
+
+test("open tasks of a cancelled meeting leave the lists and the count, and come back with it", async () => {
+  const { eventId, actor, owner, cancel, restore } = await withTasks()
+  const { event } = (await eventFor(actor, eventId)) as EventAccess
+  const shown = async () => ({
+    desk: titles((await taskDesk(eventId)).tasks),
+    own: titles(await ownTasks(eventId, owner.id)),
+    late: (await eventCounts(actor, event, LATER)).tasks?.count,
+  })
+  const before = await shown()
+  expect(before.late).toBe(2)
+  await cancel()
+  expect(await shown()).toEqual({ desk: ["发出通知", "预订车辆"], own: ["发出通知", "预订车辆"], late: 1 })
+  expect(titles((await taskDesk(eventId)).calledOff)).toEqual(["摆放桌牌"])
+  await restore()
+  expect(await shown()).toEqual(before)
+})
+
+test("accepting all of one's tasks leaves out those of a cancelled meeting", async () => {
+  const { eventId, owner, cancel } = await withTasks()
+  await cancel()
+  const byLink = { kind: "delegate", eventId, participationId: owner.id, name: "苏波" } as const
+  accepted(await acceptOwnTasks(byLink, { eventId }, LATER))
+  expect(titles(await db().task.findMany({ where: { eventId, status: "ACCEPTED" } }))).toEqual(["预订车辆"])
+})
+
+test.each(["breakdown", "assignment", "notebook"] as const)("they are not on the paper %s", async (paper) => {
+  const { eventId, actor, cancel } = await withTasks()
+  await cancel()
+  const ask = { eventId, paper, of: "", format: "pdf" } as const
+  const { bytes } = accepted(await printTasks(actor, ask, { locale: "zh-CN", now: LATER }))
+  const text = (await textOf(bytes)).flatMap(({ boxes }) => boxes.map((box) => box.text)).join("")
+  expect(text).toContain("预订车辆")
+  expect(text).not.toContain("摆放桌牌")
+})
+
+test("the calendar cancels them and confirms them again, each time with a higher sequence", async () => {
+  const { owner, openId, cancel, restore } = await withTasks()
+  const entry = async () => {
+    const request = new Request(`http://localhost/p/${owner.link}/tasks.ics`)
+    const calendar = await (await feed(request, { params: Promise.resolve({ link: owner.link }) })).text()
+    const text = calendar.split("BEGIN:VEVENT").find((part) => part.includes(openId)) ?? ""
+    return [/STATUS:(\w+)/.exec(text)?.[1], Number(/SEQUENCE:(\d+)/.exec(text)?.[1])]
+  }
+  expect(await entry()).toEqual(["CONFIRMED", 0])
+  await cancel()
+  expect(await entry()).toEqual(["CANCELLED", 1])
+  await restore()
+  expect(await entry()).toEqual(["CONFIRMED", 2])
+})
+
+test("the owner hears once that a task is called off, and once that it is back", async () => {
+  const { eventId, owner, addTask, cancel, restore } = await plenaryWithStaff()
+  await addTask("摆放桌牌", { dueAt })
+  await db().task.updateMany({ where: { eventId }, data: { status: "ACCEPTED" } })
+  let now = Date.parse("2027-01-04T09:00+08:00")
+  const news = async () => {
+    now += 60_000
+    await remindOfTasks(new Date(now))
+    const dedupeKey = { contains: new Date(now).toISOString(), endsWith: owner.id }
+    return JSON.stringify(await db().outboxMessage.findMany({ where: { dedupeKey }, select: { payload: true } }))
+  }
+  expect(await news()).toContain("新交办 · 摆放桌牌")
+  for (const _ of ["first time", "second time"]) {
+    await cancel()
+    expect(await news()).toContain("会议已取消，无须办理 · 摆放桌牌")
+    expect(await news()).toBe("[]")
+    await restore()
+    expect(await news()).toContain("会议已恢复，请继续办理 · 摆放桌牌")
+    expect(await news()).toBe("[]")
+  }
+})

@@ -1,0 +1,94 @@
+import { expect, test } from "vitest"
+import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
+import { printAttendance } from "@/lib/day/attendance/store/papers"
+import { coverageFor } from "@/lib/workflows/coverage/queries"
+import { fillHoles } from "@/lib/workflows/coverage/store"
+import { editionFor, printsOf } from "@/lib/workflows/handbook/queries/edition"
+import { handbookAsk } from "@/lib/workflows/handbook/schema"
+import { chooseHandbook } from "@/lib/workflows/handbook/store/choose"
+import { printHandbook } from "@/lib/workflows/handbook/store/print"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { forgetFindings } from "@/lib/workflows/readiness/queries/stream"
+import { freshDatabase } from "@/tests/support/database"
+import { textOf } from "@/tests/support/pdf-text"
+import { makeUser } from "@/tests/support/users"
+import { accepted, codeOf, NOW, published } from "../publishing/flow"
+import { addPerson, smallSession } from "../publishing/session"
+
+freshDatabase()
+const when = { now: NOW, locale: "zh-CN" } as const
+
+test("a late name has holes, each with a proposal, and filling them leaves only what a new version settles", async () => {
+  const session = await smallSession("holes")
+  const { eventId, organiser, checker, outsider, people } = session
+  await published(session)
+  const badges = (person = "") =>
+    printAttendance(organiser, attendancePaperAsk.parse({ eventId, paper: "badges", person }), when)
+  accepted(await badges())
+  const { groupId } = await db().participation.findUniqueOrThrow({ where: { id: people.张三 } })
+  const id = await addPerson(eventId, "韩雪梅", groupId, false)
+  const desk = (actor: UserActor, day = "") => {
+    forgetFindings(eventId)
+    return coverageFor(actor, eventId, { day, group: "", person: "" }, when)
+  }
+  const holes = async () => (await desk(organiser))?.chosen?.holes ?? []
+  expect((await desk(organiser))?.total).toMatchObject({ people: 6, lacking: 1, holes: 3 })
+  expect((await desk(organiser, "2027-01-14"))?.total.holes).toBe(2)
+  const [, seat] = await holes()
+  expect(seat?.fillings[0]?.words).toMatch(/^第一次全体会议 \d排\d座$/)
+  expect([
+    (await desk(checker))?.chosen,
+    await desk(outsider),
+    await desk(await makeUser("door", "DOOR", { eventId })),
+  ]).toEqual([null, null, null])
+
+  const ask = { eventId, id, chosen: [{ column: "seat", key: "recommended" }] }
+  expect(codeOf(await fillHoles(checker, ask, NOW))).toBe("not_allowed")
+  expect(codeOf(await fillHoles(outsider, ask, NOW))).toBe("no_such_event")
+  accepted(await fillHoles(organiser, ask, NOW))
+  expect(codeOf(await fillHoles(organiser, ask, NOW))).toBe("coverage_changed")
+  accepted(await badges(id))
+  expect((await holes()).map(({ column }) => column)).toEqual(["notice"])
+  await published(session)
+  expect((await desk(organiser))?.total.holes).toBe(0)
+})
+
+test("the handbook has its version on every page, gives each reader their parts, and a slip names what changed", async () => {
+  const session = await smallSession("book")
+  const { eventId, organiser, clerk, outsider, people } = session
+  const pagesOf = async (ask: object) => {
+    const { bytes } = accepted(await printHandbook(organiser, handbookAsk.parse({ eventId, ...ask }), when))
+    return (await textOf(bytes)).map(({ boxes }) =>
+      boxes
+        .map(({ text }) => text)
+        .join("")
+        .replace(/\s/g, ""),
+    )
+  }
+  expect((await pagesOf({})).every((page) => page.includes("草稿"))).toBe(true)
+  await published(session)
+  const pages = await pagesOf({})
+  expect(pages.filter((page) => page.includes("第1版"))).toHaveLength(pages.length)
+  const edition = async () => (await editionFor(organiser, eventId, "DEPUTY", when)) ?? expect.unreachable()
+  const { contents } = (await edition()).laidOut
+  expect(contents.map(({ title }) => title)).toEqual(["会议须知", "日程", "名单", "座次", "工作人员"])
+  for (const { title, page } of contents) expect(pages[page - 1]).toContain(title)
+  expect(await pagesOf({ form: "booklet" })).toHaveLength(4)
+  expect((await pagesOf({ readers: "PRESS" })).join()).not.toMatch(/王伟|周海燕|代表团审议/)
+  expect(codeOf(await printHandbook(outsider, handbookAsk.parse({ eventId }), when))).toBe("no_such_event")
+
+  const prints = await printsOf(await edition(), "DEPUTY")
+  expect(prints.map(({ corrections }) => corrections)).toEqual([[]])
+  const slip = { form: "erratum", since: prints[0]?.id }
+  expect(codeOf(await printHandbook(organiser, handbookAsk.parse({ eventId, ...slip }), when))).toBe("nothing_changed")
+  await db().person.updateMany({ where: { participations: { some: { id: people.赵四 } } }, data: { post: "院长" } })
+  await published(session)
+  expect((await pagesOf(slip)).join()).toMatch(/5南坪镇代表团·赵四.*院长/)
+
+  const choices = { eventId, notes: "请勿吸烟。", offered: ["notes", "seats"], on: ["notes"] }
+  expect(codeOf(await chooseHandbook(clerk, choices))).toBe("not_allowed")
+  accepted(await chooseHandbook(organiser, choices))
+  const chosen = (await pagesOf({})).join()
+  expect([chosen.includes("请勿吸烟"), chosen.includes("座次")]).toEqual([true, false])
+})

@@ -1,0 +1,44 @@
+import { textIn } from "@/lib/kernel/worded"
+import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
+import { type ChangeAsk, type ConfirmChange, changeAsk } from "@/lib/workflows/late-change/schema"
+import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { db } from "@/lib/platform/db"
+import { NOW, published } from "../publishing/flow"
+import { smallSession } from "../publishing/session"
+
+let count = 0
+export const later = (minutes: number): Date => new Date(NOW.getTime() + minutes * 60_000)
+
+/** A published session with a late-change desk for its organiser. */
+export async function lateDesk() {
+  const session = await smallSession(`late${count++}`)
+  await published(session)
+  const { eventId, organiser, people } = session
+  const idOf = (name: string): string => people[name] ?? ""
+  const asked = (happened: object, more: object = {}): ChangeAsk => changeAsk.parse({ eventId, happened, ...more })
+  const desk = async (ask: ChangeAsk, actor = organiser) => {
+    const found = await changeDesk(actor, eventId, ask, null, later(5))
+    if (!found?.preview) throw new Error("nothing worked out")
+    return found.preview
+  }
+  const confirm = async (ask: ChangeAsk, more: Partial<ConfirmChange> = {}, actor = organiser) =>
+    confirmChange(actor, { ...ask, shown: (await desk(ask)).shown, publish: true, ahead: "", ...more }, later(5))
+  /** Seat ids by name. */
+  const seats = async (): Promise<Record<string, string>> => {
+    const rows = await db().seatAssignment.findMany({
+      where: { plan: { eventId } },
+      select: { seatId: true, participation: { select: { person: { select: { name: true } } } } },
+      orderBy: { seatId: "asc" },
+    })
+    return Object.fromEntries(rows.map(({ seatId, participation }) => [participation.person.name, seatId]))
+  }
+  /** The choice of who chairs the opening instead; "" leaves it open. */
+  const chairedBy = (name: string) => ({ [`meetings:CHAIR ${session.opening}`]: idOf(name) })
+  return { session, idOf, asked, desk, confirm, seats, chairedBy }
+}
+export type LateDesk = Awaited<ReturnType<typeof lateDesk>>
+
+/** What a responder says, in Chinese. */
+export const saidBy = ({ answers }: { answers: readonly AnswerPart[] }, by: string): string[] =>
+  answers.filter((part) => part.by === by).flatMap(({ lines }) => lines.map(({ words }) => textIn(words, "zh-CN")))

@@ -1,0 +1,73 @@
+import { expect, test } from "vitest"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { progressOf } from "@/lib/workflows/late-change/queries/progress"
+import { printChange } from "@/lib/workflows/late-change/store/papers"
+import { db } from "@/lib/platform/db"
+import { returnVersion } from "@/lib/workflows/publishing/store/check"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted } from "../publishing/flow"
+import { lateDesk, later } from "./desk"
+
+freshDatabase()
+
+/** The chair of the opening is away. `instead`: who chairs it. */
+async function chairAway(instead: string, cardTask = true) {
+  const late = await lateDesk()
+  const { eventId, organiser, opening } = late.session
+  const happened = { what: "leave", who: late.idOf("李龚"), scope: "event", reason: "住院", approvedBy: "李秋实" }
+  const made = accepted(
+    await late.confirm(
+      late.asked(happened, {
+        answers: { ...late.chairedBy(instead), [`tasks:cards ${opening}`]: cardTask ? "yes" : "" },
+      }),
+    ),
+  )
+  const open = async () => {
+    const found = await changesOf(organiser, eventId, made.changeId)
+    const change = found?.changes[0]
+    if (!found || !change) throw new Error("no change")
+    return (await progressOf(found.event, change)).filter(({ done }) => !done)
+  }
+  return { ...late.session, idOf: late.idOf, changeId: made.changeId, versionId: made.versionId ?? "", open }
+}
+
+test("each line names who has to act, until the last one is done", async () => {
+  const { eventId, organiser, checker, idOf, changeId, versionId, open } = await chairAway("张三")
+  const print = async () =>
+    accepted(await printChange(organiser, { eventId, changeId }, { now: later(7), locale: "zh-CN" }))
+  const links = accepted(await linkTokensFor(organiser, eventId, ["李龚", "张三", "周海燕"].map(idOf)))
+  const look = async (polled = false) => {
+    for (const { path } of links) await delegateByToken(path.slice("/p/".length), { polled })
+  }
+  await look()
+  await print()
+  const rest = [{ step: "papers" }, { step: "answer", by: "周海燕" }]
+  expect(await open()).toMatchObject([{ step: "toCheck", checkers: [checker.name] }, { step: "toPublish" }, ...rest])
+  // By the server's clock, which also notes who opens their page.
+  accepted(await confirmUrgent(checker, versionId, new Date()))
+  await look(true)
+  expect(await open()).toMatchObject([{ step: "told", unseen: { count: 3 } }, ...rest])
+  await look()
+  await print()
+  await db().task.updateMany({ where: { eventId }, data: { status: "DONE" } })
+  expect(await open()).toEqual([])
+})
+
+test("a returned change says why, and a chair stays open until another is named", async () => {
+  const { checker, opening, idOf, versionId, open } = await chairAway("", false)
+  accepted(await returnVersion(checker, versionId, "未指定主持人", later(6)))
+  const waiting = [
+    { step: "returned", reason: "未指定主持人", by: checker.name },
+    { step: "toPublish" },
+    { step: "papers" },
+  ]
+  expect(await open()).toMatchObject([...waiting, { step: "answer", page: "schedule" }])
+  await db().meetingScope.updateMany({
+    where: { meetingId: opening, role: "CHAIR" },
+    data: { participationId: idOf("张三") },
+  })
+  expect(await open()).toMatchObject(waiting)
+})

@@ -1,0 +1,229 @@
+import { afterAll, beforeAll, expect, it, vi } from "vitest"
+import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
+import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { taskPaperAsk } from "@/lib/session/tasks/schema"
+import { votePaperAsk } from "@/lib/day/votes/schema/paper"
+import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-world"
+import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
+import { WORLD } from "@/tests/support/actions/world"
+import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { discoverPages, type FoundPage, pageSource } from "@/tests/support/readers/page-source"
+import { discoverRoutes, type FoundRoute } from "@/tests/support/routes/discover"
+import { ROUTES } from "@/tests/support/routes/rows"
+import { later } from "../late-change/desk"
+import { type EventWithSecrets, eventWithSecrets, READERS, type Reader, SECRETS, standsIn } from "./secrets"
+
+// Files share their modules: what is replaced here must be loaded anew, before and after.
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.restoreAllMocks()
+  vi.resetModules()
+})
+const jar = vi.hoisted(() => new Map<string, string>())
+vi.mock("next/headers", () => ({
+  cookies: async () => ({ get: (name: string) => (jar.has(name) ? { name, value: jar.get(name) } : undefined) }),
+  headers: async () => new Headers(),
+}))
+// The words are not what is tried here, but the values in them are.
+const say = vi.hoisted(() => {
+  const fill = (key: string, values?: object): string => [key, ...Object.values(values ?? {})].join(" ")
+  return Object.assign(fill, { has: () => true, rich: fill, raw: fill })
+})
+vi.mock("next-intl/server", () => ({
+  getTranslations: async () => say,
+  getLocale: async () => "zh-CN",
+  getMessages: async () => ({}),
+  getRequestConfig: (config: unknown) => config,
+}))
+vi.mock("next-intl", async (original) => ({
+  ...(await original<object>()),
+  useTranslations: () => say,
+  useLocale: () => "zh-CN",
+  NextIntlClientProvider: "div",
+}))
+
+freshDatabase()
+
+/** Places that nobody opens here, with the reason why no secret of an event can stand in them. */
+const NOT_OPENED: Readonly<Record<string, string>> = {
+  "GET /api/v1/[...path]": "it needs a token; each operation is tried in tests/store/workflows/api",
+  "GET /p/[link]/follow-up": "only the links of the office's container open it; /s/[token]/follow-up is the same page",
+  "app/page.tsx": "it only leads elsewhere",
+  "app/(office)/rooms/blocks/page.tsx": "it only leads elsewhere",
+  "app/(office)/events/[eventId]/cars/page.tsx": "it only leads elsewhere",
+  "GET /s/[token]/[eventId]": "it only leads elsewhere",
+  "GET /p/[link]/look": "it only leads elsewhere",
+  "GET /api/auth/[...nextauth]": "the library of signing in",
+  "GET /meetings/[meetingId]/papers": "only of a small meeting; its readers are tried in tests/store/workflows/small-meetings",
+  "app/(office)/meetings/[meetingId]/edit/page.tsx": "only of a small meeting, and only for those who run it",
+  "GET /help/[page]/picture": "a file of the manual",
+  "GET /cars/slips": "trips belong to no event; tried in tests/store/cars/car-accounts",
+  "app/(office)/cars/register/[tripId]/page.tsx": "a trip belongs to no event; tried in tests/store/cars/car-accounts",
+  "GET /s/[token]/driver": "an empty page; what a driver fetches is tried in tests/store/cars/car-accounts",
+  "GET /s/[token]/allowance": "an allowance belongs to no event; tried in tests/store/cars/car-accounts",
+  "app/(office)/visits/[eventId]/page.tsx": "only of a visit; its readers are tried in tests/store/logistics/visits",
+  "GET /api/events/[eventId]/documents/visit": "only of a visit; its readers are tried in tests/store/logistics/visits",
+  "GET /neighbours/settings/file": "names and times alone; tried in tests/store/integration/neighbours",
+  "GET /feeds/[token]/busy.ics": "names and times alone; tried in tests/store/integration/neighbours",
+  "GET /n/[token]": "only what was typed for the neighbour; tried in tests/journeys/integration/neighbours",
+  "GET /screen/[token]": "published titles and seats alone; tried in tests/store/integration/screens",
+  "GET /screen/[token]/seats.json": "published seats alone; tried in tests/store/integration/screens",
+  "GET /screen/[token]/card": "a picture of one of those seats",
+  "GET /year/paper": "a plan belongs to no event; tried in tests/store/workflows/year",
+  "GET /api/events/[eventId]/documents/archive": "only for those who run the event; tried in tests/store/workflows/archive",
+  "GET /p/[link]/replies": "replies belong to no event; tried in tests/store/deputies/replies",
+  "GET /s/[token]/replies": "replies belong to no event; tried in tests/store/deputies/replies",
+  "GET /s/[token]/handling": "replies belong to no event; tried in tests/store/deputies/replies",
+  "GET /s/[token]/handling/[assignmentId]": "replies belong to no event; tried in tests/store/deputies/replies",
+  "app/(office)/suggestions/handling/[assignmentId]/page.tsx":
+    "replies belong to no event; tried in tests/store/deputies/replies",
+  "GET /metrics": "figures of the server",
+  "GET /check-in": "an empty page; what a door fetches is tried in tests/store/day/attendance",
+  "app/(office)/rooms/bookings/[bookingId]/page.tsx": "a booking belongs to no event; tried in tests/store/schedule/bookings",
+  "GET /api/events/[eventId]/documents/[kind]/picture": "a picture of the first page of documents/[kind]",
+  "GET /api/events/[eventId]/documents/stale": "the papers of documents/[kind] once more",
+  "GET /p/[link]/n/[recipientId]/files/[file]": "the paper of documents/letter, for its own recipient",
+}
+
+let event: EventWithSecrets
+const sent = new Set<string>()
+
+beforeAll(async () => {
+  event = await eventWithSecrets()
+  vi.spyOn(clock, "now").mockImplementation(() => later(10))
+  await db().session.createMany({ data: Object.values(event.users).map(({ id }) => ({ id, userId: id })) })
+  await db().costAccount.create({ data: { eventId: event.params.eventId, meetingClass: 1 } })
+  await makeFollowUpWorld((await db().user.findFirstOrThrow({ where: { role: "ORGANISER" } })).id)
+  await db().user.updateMany({ data: { mustChangePassword: false } })
+})
+
+/** `ofDeputy`: the page names the deputies whom its reader can ask to sign, so only a reader with a link opens it. */
+type Asked = { readonly params?: Readonly<Record<string, string>>; readonly search?: string; readonly ofDeputy?: true }
+
+type Answer = { readonly text: string; readonly found: boolean }
+
+/** What a page is asked to show the most, and what else is asked of a route that serves several papers. */
+function variantsOf(path: string): Asked[] {
+  const { meetingId, participationId } = event.params
+  const papers = (kinds: readonly string[], rest: string) => kinds.map((kind) => ({ search: `paper=${kind}&${rest}` }))
+  const variants: Record<string, Asked[]> = {
+    "/api/events/[eventId]/documents/[kind]": DOCUMENT_KINDS.map((kind) => ({
+      params: { kind },
+      search: `meeting=${meetingId}&format=${SHEET_KINDS.includes(kind) ? "xlsx" : "pdf"}`,
+    })),
+    "/api/events/[eventId]/documents/attendance": papers(
+      attendancePaperAsk.shape.paper.options,
+      `meeting=${meetingId}&number=1`,
+    ),
+    "/api/events/[eventId]/documents/votes": papers(
+      votePaperAsk.shape.paper.options,
+      `meeting=${meetingId}&id=${event.electionId}`,
+    ),
+    "/api/events/[eventId]/documents/polls": papers(["sheets", "result"], `meeting=${meetingId}&id=${event.pollId}`),
+    "/deputy-record/paper": papers(["sheets", "public"], "year=2026"),
+    "app/(office)/deputy-record/[personId]/page.tsx": [{ search: "year=2026" }],
+    "/s/[token]/record": [{ params: { token: event.standingToken } }],
+    "/api/events/[eventId]/documents/tasks": papers(taskPaperAsk.shape.paper.options, "format=xlsx"),
+    "/api/events/[eventId]/documents/incidents": [{ search: `incident=${event.incidentId}` }],
+    "/api/events/[eventId]/documents/event-file": [{ search: "personal=yes" }],
+    "/api/events/[eventId]/documents/absences": [{ search: `paper=statistics&period=2026&person=${participationId}` }],
+    "/api/events/[eventId]/documents/letter": [{ search: `letterId=${event.letterId}` }],
+    "/api/events/[eventId]/documents/bulletin": [{ search: `bulletinId=${event.bulletinId}` }],
+    "/feeds/[token]/calendar.ics": [{ params: { token: event.feedToken } }],
+    "/s/[token]": [{ params: { token: event.standingToken } }],
+    "/s/[token]/teams/[teamId]": [{ params: { token: event.standingToken } }],
+    "/veterans/paper": papers(["round", "routes", "wishes"], `round=${event.params.roundId}&format=xlsx`),
+    "/s/[token]/calendar.ics": [{ params: { token: event.standingToken } }],
+    "app/(office)/help/[page]/page.tsx": [{ params: { page: "today" } }],
+    "/s/[token]/suggestions": [{ params: { token: event.standingToken }, ofDeputy: true }],
+    "/s/[token]/suggestions/[itemId]": [
+      { params: { token: event.standingToken, itemId: SUGGESTIONS.itemId }, ofDeputy: true },
+    ],
+    "/p/[link]/suggestions/[itemId]": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "app/(office)/suggestions/items/[itemId]/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "app/(office)/suggestions/items/[itemId]/edit/page.tsx": [{ params: { itemId: SUGGESTIONS.itemId } }],
+    "/s/[token]/follow-up": [{ params: { token: event.standingToken } }],
+    "app/(office)/follow-up/items/[itemId]/page.tsx": [{ params: FOLLOW_UP }],
+    "app/(office)/follow-up/items/[itemId]/edit/page.tsx": [{ params: FOLLOW_UP }],
+    "app/(office)/follow-up/circulars/[month]/page.tsx": [{ params: FOLLOW_UP }],
+    "/s/[token]/cars": [{ params: { token: event.standingToken } }],
+    "/cars/people": [{ search: "q=赵" }],
+    "/directory/find": [{ search: "q=赵" }],
+    "app/(office)/directory/units/one/page.tsx": [{ search: "unit=县医院" }],
+    "app/door/[token]/page.tsx": [{ params: { token: event.doorToken } }],
+    "app/(office)/events/[eventId]/notices/page.tsx": [{ search: "list=all" }],
+    "app/(office)/events/[eventId]/tasks/person/[participationId]/page.tsx": [
+      { params: { participationId: event.workerId } },
+    ],
+    "/api/background/menu": [{ search: "" }, { search: `event=${event.params.eventId}` }],
+    "/api/background/findings": [{ search: `event=${event.params.eventId}` }],
+    "/api/search": ["赵四", "电池", "137"].map((text) => ({ search: `q=${text}&event=${event.params.eventId}` })),
+  }
+  return variants[path] ?? []
+}
+
+/** Signs the reader in. Returns the parameters of addresses: only the deputy and the worker have a personal link. */
+async function arrive(reader: Reader): Promise<Record<string, string>> {
+  jar.clear()
+  if (reader === "otherDeputy" || reader === "worker") return { ...event.params, link: event.links[reader] }
+  const { id } = event.users[reader]
+  jar.set(SESSION_COOKIE, await makeSessionToken({ userId: id, sessionId: id, since: nowSeconds() }))
+  return { ...event.params, link: "A".repeat(43) }
+}
+
+async function openPage(page: FoundPage, params: Record<string, string>): Promise<Answer[]> {
+  const { params: other, search } = variantsOf(page.name)[0] ?? {}
+  return [await pageSource(page, { ...params, ...other }, Object.fromEntries(new URLSearchParams(search)))]
+}
+
+async function openRoute({ name, path, run }: FoundRoute, given: Record<string, string>): Promise<Answer[]> {
+  const usual = ROUTES[name]?.search?.slice(1).replace(WORLD.meetingId, event.params.meetingId) ?? ""
+  const answers: Answer[] = []
+  for (const { params, search, ofDeputy } of [{ search: usual }, ...variantsOf(path)] satisfies Asked[]) {
+    if (ofDeputy && jar.has(SESSION_COOKIE)) continue
+    const all = { ...ROUTES[name]?.params, ...given, ...params }
+    const answer = await run(new Request(`http://localhost/?${search}`), { params: Promise.resolve(all) })
+    answers.push({ text: await textInFile(Buffer.from(await answer.arrayBuffer())), found: answer.ok })
+  }
+  return answers
+}
+
+type Open = (params: Record<string, string>) => Promise<Answer[]>
+const places: [string, Open][] = [
+  ...(await discoverPages()).map((page): [string, Open] => [page.name, (params) => openPage(page, params)]),
+  ...(await discoverRoutes())
+    .filter(({ method }) => method === "GET")
+    .map((route): [string, Open] => [route.name, (params) => openRoute(route, params)]),
+]
+
+it.each(places.filter(([name]) => !NOT_OPENED[name]))(
+  "%s sends each reader only what they may see",
+  async (_, open) => {
+    const leaks: string[] = []
+    let opened = false
+    for (const reader of READERS) {
+      const answers = await open(await arrive(reader))
+      opened ||= answers.some(({ found }) => found)
+      for (const [secret, { text, for: allowed }] of Object.entries(SECRETS)) {
+        if (!answers.some((answer) => standsIn(answer.text, text))) continue
+        sent.add(secret)
+        if (!allowed.some((one) => one === reader)) leaks.push(`${secret} to ${reader}`)
+      }
+    }
+    expect(leaks).toEqual([])
+    expect(
+      opened,
+      "nobody could open it: give it what it needs in secrets.ts or variantsOf, or a reason in NOT_OPENED",
+    ).toBe(true)
+  },
+)
+
+it("every secret reached somebody who may see it, so each can be recognised, and no reason is left over", () => {
+  const readable = Object.entries(SECRETS).filter(([, secret]) => secret.for.length > 0)
+  expect([...sent].sort()).toEqual(readable.map(([secret]) => secret).sort())
+  expect(Object.keys(NOT_OPENED).filter((name) => !places.some(([place]) => place === name))).toEqual([])
+})

@@ -1,0 +1,391 @@
+import { beforeAll, expect, it } from "vitest"
+import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { confirmRoom } from "@/lib/schedule/bookings/store/confirmations"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
+import { offersFor } from "@/lib/core/directory/queries/offers"
+import { weeklyItems } from "@/lib/session/documents/queries/weekly"
+import { eventsOf } from "@/lib/core/events/queries/list"
+import { putMember } from "@/lib/core/events/store/members"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
+import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { draftLetter } from "@/lib/session/letters/store/letters"
+import { inboxOf } from "@/lib/core/notices/queries/inbox"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { noticeDeskOf } from "@/lib/workflows/small-meetings/queries/notice"
+import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
+import { formOfMeeting, formStart } from "@/lib/workflows/small-meetings/queries/start"
+import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
+import { holdAsk, previewAsk } from "@/lib/workflows/small-meetings/schema"
+import { approveMeetingNotice, returnMeetingNotice, sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
+import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
+import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"
+import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
+import { waiting } from "@/lib/workflows/small-meetings/store/waiting"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { freshDatabase } from "@/tests/support/database"
+import { textOf } from "@/tests/support/pdf-text"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const NOW = new Date("2027-03-01T01:00:00Z")
+const JARGON = /活动|草稿|版本|第\s*\d+\s*版/
+let clerk: UserActor
+let stranger: UserActor
+let checker: UserActor
+let admin: UserActor
+let roomId: string
+let otherRoomId: string
+
+function valueIn<T>(outcome: Outcome<T>): T {
+  if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
+  return outcome.value
+}
+const codeOf = (outcome: Outcome<unknown>): string => (outcome.ok ? "ok" : outcome.refusal.code)
+const allNew = (names: string) => Object.fromEntries(readPastedNames(names).names.map(({ key }) => [key, "new"]))
+const form = (day: string, names: string, more: object = {}) =>
+  holdAsk.parse({
+    title: "预算审查座谈会",
+    day,
+    from: "10:00",
+    to: "11:30",
+    roomId,
+    names,
+    answers: allNew(names),
+    ...more,
+  })
+const deskOf = async (actor: UserActor, meetingId: string) =>
+  noticeDeskOf(actor, await smallMeetingFor(actor, meetingId))
+const mailsOf = async (eventId: string) =>
+  (
+    await db().outboxMessage.findMany({
+      where: { payload: { path: ["eventId"], equals: eventId } },
+      orderBy: { id: "asc" },
+    })
+  ).map(({ payload }) => payload)
+
+async function corrected(meetingId: string, change: object) {
+  const small = await smallMeetingFor(clerk, meetingId)
+  return correctMeeting(
+    clerk,
+    { ...(await formOfMeeting(clerk, small)), meetingId, revision: small.meeting.revision, ...change },
+    NOW,
+  )
+}
+
+async function seatsOf(meetingId: string) {
+  const plan = await db().seatingPlan.findUniqueOrThrow({
+    where: { meetingId },
+    include: { hall: true, assignments: { include: { participation: { include: { person: true } } } } },
+  })
+  const { seats } = hallGeometry(plan.hall.description)
+  const names = new Map(plan.assignments.map(({ seatId, participation }) => [seatId, participation.person.name]))
+  return seats.map((seat) => ({ ...seat, name: names.get(seat.id) ?? "" }))
+}
+
+beforeAll(async () => {
+  clerk = await makeUser("丁小满", "CLERK")
+  stranger = await makeUser("陆翔", "CLERK")
+  checker = await makeUser("方启明", "CHECKER")
+  admin = await makeUser("管理员", "ADMINISTRATOR")
+  await db().officeSettings.create({ data: { settings: { name: "县人大常委会办公室" } } })
+  const room = { venue: "机关", layout: "回形" }
+  roomId = valueIn(await addRoom(clerk, { ...room, name: "第二会议室", capacity: 24 })).id
+  otherRoomId = valueIn(await addRoom(clerk, { ...room, name: "第三会议室", layout: "课桌式", capacity: 30 })).id
+})
+
+it("a clerk of an empty office holds a meeting from pasted names, sends, prints, corrects and calls it off", async () => {
+  const names = "徐兰毅 xu@example.cn\n崔毅 cui@example.cn\n黎桂莉 li@example.cn\n康永敏 13800000001\n孟凡宁"
+  const ask = form("2027-03-09", names, { agenda: "1. 听取汇报\n2. 座谈", contactName: "丁小满", contactPhone: "8201" })
+  expect(codeOf(await holdMeeting(clerk, { ...ask, answers: {} }, NOW))).toBe("names_unsettled")
+  expect(codeOf(await holdMeeting(checker, ask, NOW))).toBe("not_allowed")
+  expect(await db().event.count()).toBe(0)
+  const [first, second] = await Promise.all([holdMeeting(clerk, ask, NOW), holdMeeting(clerk, ask, NOW)])
+  expect(second).toEqual(first)
+  const { meetingId, eventId } = valueIn(first)
+  expect(await eventsOf(clerk)).toEqual([])
+
+  const seats = await seatsOf(meetingId)
+  expect(seats).toHaveLength(24)
+  const head = seats.filter(({ rowIndex }) => rowIndex === 0).map(({ name }) => name)
+  expect(head).toEqual(["", "孟凡宁", "黎桂莉", "徐兰毅", "崔毅", "康永敏", ""])
+  const tasks = await db().task.findMany({ where: { meetingId }, include: { owner: { include: { person: true } } } })
+  expect(tasks.map(({ owner, dueAt }) => [owner.person.name, dueAt > NOW])).toEqual(Array(3).fill(["丁小满", true]))
+
+  const unsent = await deskOf(clerk, meetingId)
+  expect(unsent).toMatchObject({
+    state: "unsent",
+    texts: [{ names: ["徐兰毅", "崔毅", "黎桂莉", "康永敏", "孟凡宁"] }],
+  })
+  expect(unsent.unreached.filter(({ hasMail }) => !hasMail)).toMatchObject([
+    { name: "康永敏", phone: "138****0001" },
+    { name: "孟凡宁" },
+  ])
+  expect(codeOf(await sendMeetingNotice(stranger, { meetingId }, NOW))).toBe("no_such_meeting")
+  const sent = await Promise.all([1, 2].map(() => sendMeetingNotice(clerk, { meetingId }, NOW)))
+  expect(sent.map((outcome) => valueIn(outcome).people).sort()).toEqual([0, 5])
+  expect((await deskOf(clerk, meetingId)).state).toBe("sent")
+  // No mail has left yet, so the list does not call it done, and the sender finds it among what waits.
+  expect((await meetingListPage(clerk, { when: "upcoming", page: 1, now: NOW })).lines).toMatchObject([
+    { state: "unreached" },
+  ])
+  expect((await waitingFor(clerk, NOW)).map(({ sentence }) => sentence)).toContain("预算审查座谈会：5 人尚未收到通知")
+  const mails = await mailsOf(eventId)
+  expect(mails).toHaveLength(3)
+  for (const words of [
+    "2027年3月9日",
+    "10:00–11:30",
+    "机关第二会议室",
+    "听取汇报",
+    "丁小满 8201",
+    "县人大常委会办公室",
+    "您的座位",
+  ])
+    expect(mails[0].text).toContain(words)
+
+  const when = { now: NOW, locale: "zh-CN" } as const
+  expect((await printMeetingPapers(stranger, meetingId, when)).ok).toBe(false)
+  const pages = await textOf(new Uint8Array(valueIn(await printMeetingPapers(clerk, meetingId, when)).bytes))
+  const printed = pages.map(({ boxes }) =>
+    boxes
+      .map(({ text }) => text)
+      .join("")
+      .replace(/\s/g, ""),
+  )
+  expect(printed).toHaveLength(7)
+  expect(printed.filter((page) => page.includes("孟凡宁"))).toHaveLength(3)
+  expect(printed.join()).not.toMatch(JARGON)
+  expect(printed.join()).not.toMatch(/代表|丁小满/)
+
+  expect(valueIn(await corrected(meetingId, {})).people).toBe(0)
+  expect(valueIn(await corrected(meetingId, { agenda: "听取情况汇报\n座谈" })).people).toBe(5)
+  const cui = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "崔毅" } } })
+  valueIn(await corrected(meetingId, { title: "预算座谈会", without: [cui.personId], roomId: otherRoomId }))
+  expect(
+    (await seatsOf(meetingId))
+      .map(({ name }) => name)
+      .filter(Boolean)
+      .sort(),
+  ).toEqual(["孟凡宁", "康永敏", "徐兰毅", "黎桂莉"])
+  const inbox = await inboxOf({ kind: "delegate", eventId, participationId: cui.id, name: "崔毅" }, "zh-CN")
+  expect(inbox[0].body).toContain("您无需参加")
+  expect(codeOf(await corrected(meetingId, { revision: 0 }))).toBe("meeting_changed_meanwhile")
+
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  expect(valueIn(await callOffMeeting(clerk, { meetingId, revision }, NOW)).people).toBe(4)
+  expect((await mailsOf(eventId)).at(-1).text).toContain("现已取消")
+  expect(await db().occupancy.count({ where: { eventId } })).toBe(0)
+  expect(JSON.stringify([await mailsOf(eventId), inbox])).not.toMatch(JARGON)
+  expect(codeOf(await putMember(clerk, { eventId, userId: clerk.id, areas: ["venues"] }))).toBe("not_allowed")
+})
+
+it("shows conflicts while typing, and a refusal leaves nothing behind", async () => {
+  const { meetingId } = valueIn(
+    await holdMeeting(clerk, form("2027-03-10", "朱思琳、程子杰", { title: "党组会" }), NOW),
+  )
+  const ask = form("2027-03-10", "朱思琳、田佳飞", { from: "11:00", to: "12:00" })
+  const preview = valueIn(await previewMeeting(clerk, previewAsk.parse(ask), NOW))
+  expect(preview.clashes).toMatchObject({ [roomId]: { state: "taken", by: "党组会" } })
+  expect(preview.offers[0].roomId).toBe(otherRoomId)
+  expect(Object.values(preview.busy)).toEqual([["党组会"]])
+  expect(valueIn(await previewMeeting(clerk, previewAsk.parse({ ...ask, meetingId }), NOW))).toMatchObject({
+    clashes: {},
+    offers: [],
+  })
+  // To a colleague who may not see her, she is nobody.
+  expect(
+    valueIn(await previewMeeting(stranger, previewAsk.parse({ ...ask, answers: {} }), NOW)).questions,
+  ).toHaveLength(2)
+  expect(codeOf(await holdMeeting(clerk, ask, NOW))).toBe("room_taken")
+  expect(codeOf(await holdMeeting(clerk, { ...ask, day: "2027-02-10" }, NOW))).toBe("in_the_past")
+  expect(await db().person.count({ where: { name: "田佳飞" } })).toBe(0)
+})
+
+it("a body's next meeting keeps room, guests, owners and number, takes the members of its day, and goes to the checker", async () => {
+  const member = (name: string, more: object) => ({ person: { create: { name } }, ...more })
+  const members = [
+    member("高远", { rank: 2 }),
+    member("罗建明", { rank: 1 }),
+    member("谢敏", { untilDay: "2027-03-31" }),
+    member("曹飞", { fromDay: "2027-04-01" }),
+  ]
+  const settings = { issuer: "县人大常委会", series: "云人常" }
+  const keepers = { create: { userId: clerk.id } }
+  const { id: body } = await db().body.create({
+    data: { name: "常委会", kind: "standing", settings, keepers, members: { create: members } },
+  })
+  expect(await formStart(stranger, { body })).toBeNull()
+  expect((await formStart(clerk, { body })).form.title).toBe("常委会第一次会议")
+  const more = { title: "常委会第九次会议", bodyId: body, roomId: otherRoomId, owners: { MATERIALS: stranger.id } }
+  const ninth = valueIn(await holdMeeting(clerk, form("2027-03-23", "列席：任海峰", more), NOW))
+  expect(codeOf(await holdMeeting(clerk, form("2027-03-24", "", more), NOW))).toBe("number_taken")
+
+  const { form: next, after } = await formStart(clerk, { body })
+  expect(next).toMatchObject({ title: "常委会第十次会议", roomId: otherRoomId, owners: { MATERIALS: stranger.id } })
+  expect(after).toBe(ninth.meetingId)
+  valueIn(await setMeetingChecker(admin, { checkerId: checker.id }))
+  const { meetingId, eventId } = valueIn(
+    await holdMeeting(clerk, holdAsk.parse({ ...next, after, day: "2027-05-25" }), NOW),
+  )
+  expect(await db().event.findUnique({ where: { id: eventId } })).toMatchObject({ bodyId: body, number: 10 })
+  const desk = await deskOf(clerk, meetingId)
+  expect(desk.texts[0].names).toEqual(["罗建明", "高远", "曹飞", "任海峰"])
+  expect(desk.texts[0].body).toMatch(/县人大常委会$/)
+  const { letterId } = valueIn(await draftLetter(clerk, { eventId, kind: "meeting", meetingId }))
+  expect((await db().letter.findUnique({ where: { id: letterId } })).content).toMatchObject(settings)
+
+  const waitsFor = async (actor: UserActor) => {
+    const { event, membership } = await smallMeetingFor(actor, meetingId)
+    const events = new Map([[eventId, { ...event, membership, due: NOW }]])
+    return (await waiting({ actor, now: NOW, locale: "zh-CN", zone: event.zone, personId: null, events })).map(
+      ({ code }) => code,
+    )
+  }
+  expect(valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))).toEqual({ people: 0, checkerName: "方启明" })
+  expect(await waitsFor(checker)).toEqual(["meeting_notice_to_check"])
+  const proposed = (await deskOf(checker, meetingId)).versionToCheck
+  expect(codeOf(await approveMeetingNotice(clerk, { versionId: proposed }, NOW))).toBe("own_proposal")
+  valueIn(await returnMeetingNotice(checker, { versionId: proposed, reason: "时间有误" }, NOW))
+  expect(await waitsFor(clerk)).toEqual(["meeting_notice_returned"])
+  valueIn(await corrected(meetingId, { from: "09:00" }))
+  valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  expect(await db().notice.count({ where: { eventId } })).toBe(0)
+  const versionId = (await deskOf(checker, meetingId)).versionToCheck
+  expect(valueIn(await approveMeetingNotice(checker, { versionId }, NOW)).people).toBe(4)
+  // None of the four has an address, so the clerk has to tell them by phone.
+  expect([await waitsFor(checker), await waitsFor(clerk)]).toEqual([[], ["meeting_notice_unreached"]])
+  valueIn(await setMeetingChecker(admin, { checkerId: "" }))
+})
+
+it("a booking becomes a meeting in its room, and stands once on everybody's weekly list", async () => {
+  await db().room.update({ where: { id: roomId }, data: { needsApproval: true } })
+  const booking = createBookingAsk.parse({ roomId, title: "法工委会议", day: "2027-04-06", from: "14:30", to: "16:00" })
+  const { id: bookingId } = valueIn(await createBooking(clerk, booking, NOW))
+  expect(codeOf(await holdBookedMeeting(stranger, { bookingId }, NOW))).toBe("not_allowed")
+  const made = valueIn(await holdBookedMeeting(clerk, { bookingId }, NOW))
+  expect(valueIn(await holdBookedMeeting(clerk, { bookingId }, NOW))).toEqual(made)
+  const { meetingId } = made
+  const week = {
+    from: toMinutes(new Date("2027-04-04T16:00Z")),
+    to: toMinutes(new Date("2027-04-11T16:00Z")),
+    sessions: true,
+  }
+  expect(
+    await db().occupancy.findMany({ where: { subjectId: roomId, from: { gt: new Date("2027-04-04") } } }),
+  ).toMatchObject([{ causeId: meetingId, exclusive: true }])
+  expect(codeOf(await sendMeetingNotice(clerk, { meetingId }, NOW))).toBe("nobody_invited")
+  valueIn(await corrected(meetingId, { names: "何秀珍、马淑平", answers: allNew("何秀珍、马淑平") }))
+  const listOf = (actor: UserActor) => weeklyItems(actor, week, wordsFor("zh-CN", "bookings"))
+  expect(await listOf(clerk)).toMatchObject([
+    { title: "法工委会议", people: "何秀珍、马淑平", requested: true, draft: false },
+  ])
+  expect(await listOf(stranger)).toMatchObject([{ title: "法工委会议", people: expect.not.stringContaining("马淑平") }])
+  expect(codeOf(await sendMeetingNotice(clerk, { meetingId }, NOW))).toBe("room_not_secured")
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  valueIn(await confirmRoom(admin, { ...made, revision, approve: true, note: "" }, NOW))
+  expect(valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW)).people).toBe(2)
+})
+
+it.each([
+  // The second sits opposite the first, the third at the right hand of the first.
+  ["圆桌", 8, "田佳飞 康永敏 - 崔毅 朱思琳 - - 程子杰"],
+  ["剧院式", 6, "- - 田佳飞 - - 崔毅 程子杰 朱思琳 康永敏 - -"],
+])("seats by rank in a room whose layout is %s", async (layout, capacity, expected) => {
+  const { id } = valueIn(await addRoom(admin, { venue: "宾馆", name: layout, layout, capacity }))
+  const ask = form("2027-06-01", "田佳飞、朱思琳、程子杰、康永敏、崔毅", { roomId: id, asListed: true })
+  const { meetingId } = valueIn(await holdMeeting(admin, ask, NOW))
+  expect((await seatsOf(meetingId)).map(({ name }) => name || "-").join(" ")).toBe(expected)
+})
+
+it("a clerk's late change of a meeting that nobody checks goes out at once, and a correction keeps it", async () => {
+  const ask = form("2027-06-02", "姚丽宁、方振旭\n列席：刘俊斌", { roomId: otherRoomId })
+  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, ask, NOW))
+  valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  const opened = await formOfMeeting(clerk, await smallMeetingFor(clerk, meetingId))
+  const liu = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "刘俊斌" } } })
+  for (const happened of [
+    { what: "substitute", who: liu.id, scope: "event", approvedBy: "主任", name: "诸葛明", post: "副局长" },
+    { what: "joins", name: "余志娟", category: "OBSERVER" },
+  ]) {
+    const change = changeAsk.parse({ eventId, happened })
+    const { shown } = (await changeDesk(clerk, eventId, change, null, NOW)).preview
+    valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+    const { state, texts } = await deskOf(clerk, meetingId)
+    expect([state, texts.length > 0]).toEqual(["sent", true])
+    const copies = await db().noticeRecipient.findMany({
+      where: { participation: { eventId, person: { name: happened.name } } },
+      include: { notice: true },
+    })
+    expect(copies.map(({ notice }) => notice.body)).toEqual([expect.stringContaining("请准时参加")])
+  }
+  expect(await db().task.count({ where: { eventId, oneOff: true } }), "no cards were printed").toBe(0)
+  valueIn(await corrected(meetingId, { ...opened, note: "请带材料" }))
+  const seated = (await seatsOf(meetingId)).map(({ name }) => name).filter(Boolean)
+  expect(seated.sort()).toEqual(["余志娟", "姚丽宁", "方振旭", "诸葛明"])
+})
+
+it("who attends a meeting of no body can send somebody, who takes that seat; a member of a body cannot", async () => {
+  await db().room.update({ where: { id: roomId }, data: { needsApproval: false } })
+  const keepers = { create: { userId: clerk.id } }
+  const body = await db().body.create({ data: { name: "法制委", kind: "committee", keepers } })
+  const substituted = async (day: string, names: string, more: object = {}) => {
+    const { meetingId, eventId } = valueIn(await holdMeeting(clerk, form(day, names, more), NOW))
+    valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+    const seated = async () => (await seatsOf(meetingId)).map(({ name }) => name)
+    const before = await seated()
+    const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, rank: 2 } })
+    const happened = { what: "substitute", who, scope: "event", name: "马骏", post: "副局长" }
+    const change = changeAsk.parse({ eventId, happened })
+    const { shown } = (await changeDesk(clerk, eventId, change, null, NOW)).preview
+    const code = codeOf(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+    return { code, before, after: await seated(), state: (await deskOf(clerk, meetingId)).state }
+  }
+  const { code, before, after, state } = await substituted("2027-06-03", "温正平、郑大勇、冯小梅、褚建军、蒋文斌")
+  expect([code, state]).toEqual(["ok", "sent"])
+  expect(after).toEqual(before.map((name) => (name === "郑大勇" ? "马骏" : name)))
+  expect((await substituted("2027-06-04", "卫长青、沈玉芳", { bodyId: body.id })).code).toBe(
+    "deputies_attend_in_person",
+  )
+})
+
+it("the first of a body's list chairs its meeting when nobody has a rank", async () => {
+  const keepers = { create: { userId: clerk.id } }
+  const { id: bodyId } = await db().body.create({ data: { name: "财经委", kind: "committee", keepers } })
+  for (const name of ["郑海峰", "邓少华"])
+    await db().bodyMember.create({ data: { body: { connect: { id: bodyId } }, person: { create: { name } } } })
+  const { meetingId } = valueIn(await holdMeeting(clerk, form("2027-07-06", "", { bodyId }), NOW))
+  expect((await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })).chairText).toBe("郑海峰")
+})
+
+it("a member who is replaced after the notice gives up the seat, and both are told", async () => {
+  const keepers = { create: { userId: clerk.id } }
+  const member = (name: string, rank: number, more: object = {}) => ({ person: { create: { name } }, rank, ...more })
+  const members = { create: [member("林雅琴", 1), member("董学军", 2), member("马晓东", 2, { fromDay: "2027-12-01" })] }
+  const { id: bodyId } = await db().body.create({ data: { name: "法工委", kind: "committee", keepers, members } })
+  const ask = form("2027-08-03", "", { bodyId, roomId: otherRoomId })
+  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, ask, NOW))
+  valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  await db().bodyMember.updateMany({ where: { bodyId, person: { name: "董学军" } }, data: { untilDay: "2027-07-31" } })
+  await db().bodyMember.updateMany({ where: { bodyId, person: { name: "马晓东" } }, data: { fromDay: "2027-08-01" } })
+  const shown = (await offersFor(clerk, eventId, NOW)).map(({ key }) => key)
+  expect(valueIn(await takeOffers(clerk, { eventId, shown, accepted: shown }, NOW))).toEqual({ taken: 2 })
+  expect(
+    (await seatsOf(meetingId))
+      .map(({ name }) => name)
+      .filter(Boolean)
+      .sort(),
+  ).toEqual(["林雅琴", "马晓东"])
+  const { state, texts } = await deskOf(clerk, meetingId)
+  expect([state, texts.flatMap(({ names }) => names)]).toEqual(["sent", expect.arrayContaining(["董学军", "马晓东"])])
+  expect(await offersFor(clerk, eventId, NOW)).toEqual([])
+})
