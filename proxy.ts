@@ -1,6 +1,5 @@
 import { type NextRequest, NextResponse } from "next/server"
 import { KEEP_PRESSES } from "@/components/ui/keep-presses"
-import { problemOf, responseOf } from "@/lib/workflows/api/store/answers"
 import { isReadablePath, refuseParameters, unreadableParameters } from "@/lib/platform/address"
 import { awayPage } from "@/lib/platform/away-page"
 import { isDatabaseAway } from "@/lib/platform/database-presence"
@@ -14,6 +13,7 @@ import {
   SESSION_COOKIE,
   sessionCookieOptions,
 } from "@/lib/platform/session-token"
+import { problemOf, responseOf } from "@/lib/workflows/api/store/answers"
 
 const FIXED_SCRIPTS = [scriptHash(KEEP_PRESSES)]
 /** Addresses that ask for no session, or ask themselves: the delegates' pages, those at doors, signing in. */

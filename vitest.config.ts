@@ -23,17 +23,17 @@ const asserting = { expect: { requireAssertions: true } }
 
 /** Files that take several times as long as others, longest first. */
 const LONG = [
-  "store/people/faults-import",
-  "store/publishing/faults-publish",
+  "store/core/people/faults-import",
+  "store/workflows/publishing/faults-publish",
   "store/app/actions",
   "store/app/routes",
   "store/cli/demo",
   "store/platform/faults",
   "journeys/app/every-page",
   "journeys/releases/read-back",
-  "journeys/tasks/preparation",
-  "journeys/late-change/late-change-desk",
-  "journeys/attendance/the-day",
+  "journeys/session/tasks/preparation",
+  "journeys/workflows/late-change/late-change-desk",
+  "journeys/day/attendance/the-day",
 ]
 
 const place = ({ moduleId }: TestSpecification): number => {

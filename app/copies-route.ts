@@ -1,9 +1,9 @@
 // The page at a door for numbered copies, which users reach from the paper and its collectors by their personal links.
 
-import type { Actor } from "@/lib/kernel/actor"
 import { copyDeskFor, type OneMaterial } from "@/lib/day/materials/queries/copy-desk"
 import { copyDeed } from "@/lib/day/materials/schema/desk"
 import { takeCopyDeed } from "@/lib/day/materials/store/copies"
+import type { Actor } from "@/lib/kernel/actor"
 import { wordsFor } from "@/lib/platform/messages"
 import { offlinePage, offlineSync } from "./offline-route"
 

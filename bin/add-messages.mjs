@@ -1,6 +1,7 @@
 // Adds words in every language at once: node bin/add-messages.mjs <namespace> '{"key.path":["中文","English"]}'
-// The words stand in the order of the table in lib/kernel/locale.ts.
-import { existsSync, readFileSync, writeFileSync } from "node:fs"
+// The words stand in the order of the table in lib/kernel/locale.ts. A new namespace is named with its area: <area>/<namespace>.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { basename } from "node:path"
 import { fileURLToPath } from "node:url"
 import { register } from "tsx/esm/api"
 
@@ -13,8 +14,11 @@ if (!namespace || !json) throw new Error(`usage: add-messages.mjs <namespace> '{
 const words = Object.entries(JSON.parse(json))
 for (const [path, texts] of words)
   if (texts.length !== LOCALES.length) throw new Error(`${path}: ${texts.length} texts for ${LOCALES.length} languages`)
+const known = readdirSync(new URL(`../messages/${LOCALES[0]}`, import.meta.url), { recursive: true })
+const name = known.find((file) => basename(file) === `${namespace}.json`) ?? `${namespace}.json`
+if (name === basename(name)) throw new Error(`there is no namespace ${namespace}: write <area>/${namespace} to make it`)
 for (const [index, locale] of LOCALES.entries()) {
-  const file = fileURLToPath(new URL(`../messages/${locale}/${namespace}.json`, import.meta.url))
+  const file = fileURLToPath(new URL(`../messages/${locale}/${name}`, import.meta.url))
   const messages = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}
   for (const [path, texts] of words) {
     const keys = path.split(".")

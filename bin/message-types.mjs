@@ -41,7 +41,7 @@ function groups(path, messages, found) {
  */
 export function writeMessageTypes(folder, file) {
   const found = []
-  const names = readdirSync(folder).filter((name) => name.endsWith(".json"))
+  const names = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".json"))
   const words = gatherWords(names.map((name) => [name, JSON.parse(readFileSync(`${folder}/${name}`, "utf8"))]))
   for (const [namespace, messages] of Object.entries(words)) groups(namespace, messages, found)
   const lists = found.map(

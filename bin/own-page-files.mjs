@@ -20,7 +20,10 @@ const SOURCES = [
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",
 ]
-const DOOR_SOURCES = ["../components/day/check-in", "../components/ui/{field,field-group,panel,segmented,thumb-button}.tsx"]
+const DOOR_SOURCES = [
+  "../components/day/check-in",
+  "../components/ui/{field,field-group,panel,segmented,thumb-button}.tsx",
+]
 const OFFLINE_SOURCES = [...DOOR_SOURCES, "../components/workflows/offline", "../components/ui/badge.tsx"]
 
 async function styles(from, sources) {

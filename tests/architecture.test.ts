@@ -1,5 +1,7 @@
+import { readdirSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { describe, expect, test } from "vitest"
+import { chainFrom, NEEDS } from "./support/architecture/areas"
 import { LAWS } from "./support/architecture/laws"
 import { importsOf, modulesOf, readSources } from "./support/architecture/scan"
 
@@ -26,6 +28,30 @@ test("every import of ours leads to a file", () => {
       .map(({ target }) => `${file} → ${target}`),
   )
   expect(lost).toEqual([])
+})
+
+describe("the areas", () => {
+  test("are at most 16 folders with the generated one, and no chain of them is longer than 10", () => {
+    expect(NEEDS.size + 1).toBeLessThanOrEqual(16)
+    expect([...NEEDS.keys()].map((area) => chainFrom(area)).filter((chain) => chain.length > 10)).toEqual([])
+    expect(() => chainFrom("a", new Map(Object.entries({ a: ["b"], b: ["a"] })))).toThrow("a → b → a")
+  })
+
+  test.each([...NEEDS])("%s uses each area that it says it needs", (area, needs) => {
+    const own = house.filter(({ file }) => file.startsWith(`lib/${area}/`))
+    const used = new Set(own.flatMap(({ imports }) => imports.map(({ target }) => /^lib\/([^/]+)/.exec(target)?.[1])))
+    expect(needs.filter((needed) => !used.has(needed))).toEqual([])
+  })
+
+  test.each([
+    ["components", ["shell", "ui"]],
+    ["messages/zh-CN", ["index.ts"]],
+    ["tests/rules", ["app", "messages", "releases"]],
+    ["tests/store", ["app", "releases"]],
+    ["tests/journeys", ["app", "releases", "steps"]],
+  ])("%s has the same folders", (folder, others) => {
+    expect(readdirSync(`${root}/${folder}`).filter((name) => !NEEDS.has(name))).toEqual(others)
+  })
 })
 
 describe("the laws of the house", () => {
@@ -64,8 +90,14 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "layers point downwards",
-      { "lib/day/duty/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`, "lib/workflows/nouns/list.ts": "" },
-      { "lib/workflows/privacy/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`, "lib/workflows/nouns/list.ts": "" },
+      {
+        "lib/day/duty/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`,
+        "lib/workflows/nouns/list.ts": "",
+      },
+      {
+        "lib/workflows/privacy/queries.ts": `import { NOUNS } from "@/lib/workflows/nouns/list"`,
+        "lib/workflows/nouns/list.ts": "",
+      },
     ],
     [
       "rules, schema and policy are pure",
@@ -103,6 +135,11 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "lib/seating/rules.ts": `import { a } from "@/lib/core/people/rules"` },
     ],
     [
+      "an area imports only the areas that it needs",
+      { "lib/day/run-sheet/rules.ts": `import type { Bus } from "@/lib/logistics/buses/schema"` },
+      { "lib/day/run-sheet/rules.ts": `import type { Task } from "@/lib/session/tasks/schema"` },
+    ],
+    [
       "only actions.ts revalidates",
       { "lib/core/people/store.ts": `import { revalidatePath } from "next/cache"` },
       { "app/(office)/people/actions.ts": `import { revalidatePath } from "next/cache"` },
@@ -123,7 +160,7 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "components/a/b.tsx": `import { sort } from "@/lib/core/people/rules/sort"` },
     ],
     ["a noun has the closed set of rooms", { "lib/core/people/utils.ts": "" }, { "lib/core/people/rules/sort.ts": "" }],
-    ["a noun has the closed set of rooms", { "lib/helpers/rules.ts": "" }, { "lib/core/venues/rules.ts": "" }],
+    ["a noun has the closed set of rooms", { "lib/core/helpers/rules.ts": "" }, { "lib/core/venues/rules.ts": "" }],
     [
       "what has one home is not written twice",
       { "lib/core/people/rules.ts": 'const text = names.join("、")' },
@@ -183,7 +220,10 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     [
       "severities are compared by lib/kernel/severity.ts alone",
       { "lib/core/people/rules.ts": `found.filter(({ severity }) => severity !== "warning")` },
-      { "lib/core/people/rules.ts": `found.filter(blocksPublishing)`, "lib/kernel/sheets/import.ts": `severity === "warning"` },
+      {
+        "lib/core/people/rules.ts": `found.filter(blocksPublishing)`,
+        "lib/kernel/sheets/import.ts": `severity === "warning"`,
+      },
     ],
     ["values are written one by one", { "lib/a.ts": "f({ ...{ a, b }, c })" }, { "lib/a.ts": "f({ ...rest, c })" }],
     [

@@ -1,8 +1,8 @@
 import type { Translator } from "next-intl"
 import { getTranslations } from "next-intl/server"
 import { Callout } from "@/components/ui/panel"
-import type { UserActor } from "@/lib/kernel/actor"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import type { UserActor } from "@/lib/kernel/actor"
 import { health, type Trouble } from "@/lib/platform/health"
 import { BackupKeyReminder } from "./backup-key-reminder"
 

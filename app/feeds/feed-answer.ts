@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto"
 import { getLocale } from "next-intl/server"
+import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { type Feed, feedText } from "@/lib/session/itineraries/templates/feeds"
-import type { Locale } from "@/lib/kernel/locale"
-import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
-import { wordsFor } from "@/lib/platform/messages"
 
 export const hasTag = (asked: string | null, tag: string): boolean =>
   (asked ?? "").split(",").some((candidate) => candidate.trim().replace(/^W\//, "") === tag || candidate.trim() === "*")

@@ -1,7 +1,7 @@
-import { mayBook } from "@/lib/schedule/bookings/policy"
 import { mayEditArea } from "@/lib/core/events/policy"
 import type { Area, Membership } from "@/lib/core/events/schema"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
+import { mayBook } from "@/lib/schedule/bookings/policy"
 
 /**
  * The entries of the two menus, in order: at most twelve each. The pages of one entry are its tabs, and an entry without a page

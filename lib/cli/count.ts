@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { messageOfData } from "@/lib/kernel/sentence"
-import { wordsFor } from "@/lib/platform/messages"
 import { countBallots, faultRefusal } from "@/lib/day/votes/rules/count"
 import { seatSentences, votesSentence } from "@/lib/day/votes/rules/sentences"
 import { ballotCount } from "@/lib/day/votes/schema/count"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { wordsFor } from "@/lib/platform/messages"
 import { readJson } from "./files/json"
 import { flagOption, plainCommand } from "./plain-command"
 

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { realDay } from "@/lib/kernel/when/days"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import { countStepText } from "@/lib/core/office/rules/count-words"
+import { realDay } from "@/lib/kernel/when/days"
 import { wordsFor } from "@/lib/platform/messages"
 import { InputError } from "./input-error"
 import { flagOption, plainCommand } from "./plain-command"

@@ -3,8 +3,8 @@
 
 import { z } from "zod"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
-import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import { usualWord } from "@/lib/core/meetings/schema/kinds"
+import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import { wantsFirstOutput } from "@/lib/platform/first-output"
 
 const RENAMED = { refuse: "blocksSaving", block: "blocksPublishing", warn: "warning", ignore: "hidden" } as const

@@ -1,12 +1,18 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
+import { LEDGER_FINDINGS, type LedgerFindings, ledgerFindings } from "@/lib/deputies/replies/rules/ledger/findings"
+import {
+  type LedgerItem,
+  lackingColumns,
+  ledgerSheets,
+  readLedger,
+  recordsOf,
+} from "@/lib/deputies/replies/rules/ledger/read"
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { wordsFor } from "@/lib/platform/messages"
-import { LEDGER_FINDINGS, type LedgerFindings, ledgerFindings } from "@/lib/deputies/replies/rules/ledger/findings"
-import { type LedgerItem, lackingColumns, ledgerSheets, readLedger, recordsOf } from "@/lib/deputies/replies/rules/ledger/read"
 import type { SheetInfo } from "@/lib/kernel/sheets/import"
 import { notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
+import { wordsFor } from "@/lib/platform/messages"
 import { noteOf, sayAsides } from "./files/asides"
 import { tablesOf } from "./files/tables"
 import { InputError } from "./input-error"

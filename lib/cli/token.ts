@@ -1,7 +1,13 @@
 import { parseArgs } from "node:util"
 import { normaliseLoginName } from "@/lib/core/accounts/schema"
+import {
+  type CreateToken,
+  createTokenAsk,
+  MOST_TOKEN_DAYS,
+  MOST_TOKENS,
+  TOKEN_AREAS,
+} from "@/lib/integration/tokens/schema"
 import { clock } from "@/lib/platform/clock"
-import { type CreateToken, createTokenAsk, MOST_TOKEN_DAYS, MOST_TOKENS, TOKEN_AREAS } from "@/lib/integration/tokens/schema"
 import { OPERATOR } from "./account"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"

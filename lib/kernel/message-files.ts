@@ -17,14 +17,17 @@ function joined(groups: readonly Words[], path: string): Words {
 }
 
 /**
- * All messages of a language from its files: "people.json" holds the namespace "people". What a file has under `addsTo` joins
+ * All messages of a language from its files: "core/people.json" holds the namespace "people". What a file has under `addsTo` joins
  * other namespaces, so that a noun keeps its refusals, the titles of its checks and its audit words in its own file.
  */
 export function gatherWords(files: readonly (readonly [name: string, words: Words])[]): Words {
   const own: Words = {}
   const added: Words[] = []
-  for (const [name, { addsTo, ...words }] of files) {
-    if (Object.keys(words).length > 0) own[name.replace(/^\.\/|\.json$/g, "")] = words
+  const named = files.map(([file, words]) => ({ name: file.replace(/^.*[\\/]|\.json$/g, ""), words }))
+  for (const { name, words: all } of named.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    const { addsTo, ...words } = all
+    if (name in own) throw new Error(`two files of messages are named ${name}`)
+    if (Object.keys(words).length > 0) own[name] = words
     if (typeof addsTo === "object") added.push(addsTo)
   }
   return joined([own, ...added], "")

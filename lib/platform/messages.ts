@@ -16,14 +16,14 @@ function reword(messages: Words, key: string, text: string): void {
   else messages[name] = text
 }
 
-/** All messages of a language, one namespace per file of messages/<locale>/. The developer server reads them anew each time. */
+/** All messages of a language, one namespace per file below messages/<locale>/. The developer server reads them anew each time. */
 export function messagesOf(locale: Locale): Words {
   const folder = `${productRoot()}/messages/${locale}`
   const earlier = wantsFirstOutput() ? FIRST_HEADINGS[locale] : undefined
   const name = earlier ? `${folder} 1` : folder
   const known = loaded.get(name)
   if (known && process.env.NODE_ENV !== "development") return known
-  const files = readdirSync(folder).filter((file) => file.endsWith(".json"))
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".json"))
   const messages = gatherWords(
     files.map((file) => [file, JSON.parse(readFileSync(join(folder, file), "utf8")) as Words]),
   )

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { storable } from "@/lib/kernel/storable"
 import type { Table } from "@/lib/kernel/sheets/sheet"
+import { storable } from "@/lib/kernel/storable"
 import { Allowance, MAX_FILE_BYTES, type ReadRefusal, Unreadable, unreadable } from "./xlsx/limits"
 import { storableTable } from "./xlsx/storable-table"
 import { readText } from "./xlsx/text"

@@ -1,9 +1,9 @@
-import { buildDocument } from "@/lib/session/documents/rules/build"
-import type { Paper } from "@/lib/session/documents/rules/paper"
-import { documentAsk } from "@/lib/session/documents/schema"
 import { strokeSortKeys } from "@/lib/core/names/rules/order"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
+import { buildDocument } from "@/lib/session/documents/rules/build"
+import type { Paper } from "@/lib/session/documents/rules/paper"
+import { documentAsk } from "@/lib/session/documents/schema"
 import { bigHall, person, planOf } from "../support/paper-plan"
 import type { BenchLine } from "./line"
 

@@ -1,10 +1,10 @@
-import type { Cell } from "@/lib/kernel/sheets/sheet"
 import { readPretix } from "@/lib/core/venues/rules/exchange/read-pretix"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import type { Cell } from "@/lib/kernel/sheets/sheet"
 import type { BenchLine } from "./line"
 
 const ROWS = 50

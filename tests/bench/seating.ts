@@ -1,11 +1,11 @@
 import type { Participant } from "@/lib/core/people/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription } from "@/lib/core/venues/schema"
 import { proposeChange } from "@/lib/seating/rules/change/propose"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import { lateChange } from "@/lib/seating/schema/change"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import type { HallDescription } from "@/lib/core/venues/schema"
 import type { BenchLine } from "./line"
 import { warm } from "./timed"
 

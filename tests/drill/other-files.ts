@@ -1,27 +1,27 @@
 // Sound files of the kinds that have none among the fixtures of sheets, and what reads them.
 import { readFileSync } from "node:fs"
+import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
+import { parseHall } from "@/lib/core/venues/rules/hall-check"
+import { hallDescription } from "@/lib/core/venues/schema"
 import { readAttendance } from "@/lib/day/absence-rules/rules/read-records"
-import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
-import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
+import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"
 import { wordsFor } from "@/lib/platform/messages"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { HISTORY_NEEDED, HISTORY_SPECS, sessionOfSheet } from "@/lib/seating/rules/rotation/import/fields"
 import { planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
-import type { Table } from "@/lib/kernel/sheets/sheet"
 import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
 import { TEMPLATE_COLUMNS, templateRows } from "@/lib/session/tasks/rules/template-table"
 import { readReplies } from "@/lib/session/unit-receipts/rules/sheet"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
-import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
-import { parseHall } from "@/lib/core/venues/rules/hall-check"
-import { hallDescription } from "@/lib/core/venues/schema"
+import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
+import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
 import { calendar, entry } from "../support/calendar"
 import { person } from "../support/plain"
 
 const lines = (...texts: string[]): Buffer => Buffer.from(texts.join("\r\n"))
-const t = wordsFor("zh-CN", "units")
+const t = wordsFor("zh-CN", "unitReceipts")
 const participants = ["李龚", "王伟"].map((name) => person(name, { name, category: "OBSERVER" }))
 const members = participants.map(
   (own): UnitMember => ({ ...own, units: [], standing: "unanswered", presenceId: "", reply: null, disputed: false }),

@@ -5,10 +5,10 @@ import { programmeFormat, readProgramme } from "@/lib/core/meetings/rules/exchan
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { parseSheets } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
-import { readTables } from "@/lib/platform/xlsx"
-import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { readTables } from "@/lib/platform/xlsx"
 import { randomOf } from "../support/random"
 import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 

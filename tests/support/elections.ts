@@ -1,6 +1,6 @@
 import type { HeadFigures } from "@/lib/day/attendance/schema/head-count"
-import { wordsFor } from "@/lib/platform/messages"
 import { type ElectionPost, type KeptElection, USUAL_RULES } from "@/lib/day/votes/schema/election"
+import { wordsFor } from "@/lib/platform/messages"
 
 export const CHINESE_VOTES = { t: wordsFor("zh-CN", "votes"), locale: "zh-CN" } as const
 

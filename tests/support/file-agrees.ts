@@ -1,7 +1,4 @@
 import { afterEach, expect, vi } from "vitest"
-import { findingsOfFile } from "@/lib/workflows/event-file/rules/findings"
-import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
-import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import type { Finding } from "@/lib/core/findings/schema"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -9,6 +6,9 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
+import { findingsOfFile } from "@/lib/workflows/event-file/rules/findings"
+import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
+import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 
 const lines = (findings: readonly (Finding & { waived: unknown })[]): string[] =>

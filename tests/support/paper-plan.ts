@@ -1,9 +1,9 @@
 import { eventSettings } from "@/lib/core/events/schema"
-import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { person as plainPerson, snapshotMeeting } from "./plain"
 
 export const person = (id: string, name: string, more: Partial<Participant> = {}): Participant =>

@@ -1,6 +1,6 @@
-import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { meeting, person, planOf } from "./paper-plan"
 
 /** Names as they really occur: two to eight characters, several parts, Latin, mixed, accented. All people are invented. */

@@ -1,6 +1,6 @@
-import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 
 // Plain values for tests of the rules: say what matters to the test, the rest is as empty as it can be.
 

@@ -1,7 +1,11 @@
 "use server"
 
 import { z } from "zod"
-import { disableSecondFactor, enableSecondFactor, type SecondFactorRefusal } from "@/lib/core/accounts/store/second-factor"
+import {
+  disableSecondFactor,
+  enableSecondFactor,
+  type SecondFactorRefusal,
+} from "@/lib/core/accounts/store/second-factor"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { NotSignedIn } from "@/lib/platform/action"

@@ -13,7 +13,13 @@ import {
   strikeLineAsk,
 } from "@/lib/deputies/deputy-record/schema/asks"
 import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputies/deputy-record/store/corrections"
-import { addEntries, changeEntry, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputies/deputy-record/store/entries"
+import {
+  addEntries,
+  changeEntry,
+  confirmEntry,
+  deleteEntry,
+  returnEntry,
+} from "@/lib/deputies/deputy-record/store/entries"
 import { savePoints } from "@/lib/deputies/deputy-record/store/points"
 import { timedAction } from "@/lib/platform/action"
 

@@ -2,8 +2,6 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { bodyRulesAsk } from "@/lib/day/absence-rules/schema/asks"
-import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { encodedMembersPreview } from "@/lib/core/directory/queries/import-members"
 import {
   addMembersAsk,
@@ -31,10 +29,12 @@ import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
+import { bodyRulesAsk } from "@/lib/day/absence-rules/schema/asks"
+import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const createBodyAction = timedAction("directory.body_create", createBodyAsk, createBody)
 export const updateBodyAction = timedAction("directory.body_update", updateBodyAsk, updateBody, refresh)

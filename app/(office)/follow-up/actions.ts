@@ -23,9 +23,9 @@ import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { accept } from "@/lib/kernel/outcome"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const openItemAction = timedAction("follow_up.open", typedItemAsk, async (actor, ask, now) => {
   const opened = await openItem(actor, ask, now)

@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
+import { returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import {
   addRoomAsk,
@@ -15,7 +15,11 @@ import {
   meetingAsk,
   previewAsk,
 } from "@/lib/workflows/small-meetings/schema"
-import { approveMeetingNotice, returnMeetingNotice, sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import {
+  approveMeetingNotice,
+  returnMeetingNotice,
+  sendMeetingNotice,
+} from "@/lib/workflows/small-meetings/store/announce"
 import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"

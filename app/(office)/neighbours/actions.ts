@@ -1,7 +1,6 @@
 "use server"
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { storable } from "@/lib/kernel/storable"
 import {
   feedAsk,
   jointAsk,
@@ -18,6 +17,7 @@ import { importBusyFile, matchName, refreshFeed, removeFeed, subscribe } from "@
 import { saveJoint } from "@/lib/integration/neighbours/store/joint"
 import { removeNeighbour, saveNeighbour, setShareLink, shareWith } from "@/lib/integration/neighbours/store/neighbours"
 import { saveRequest, withdrawRequest } from "@/lib/integration/neighbours/store/requests"
+import { storable } from "@/lib/kernel/storable"
 import { timedAction } from "@/lib/platform/action"
 
 export const saveNeighbourAction = timedAction("neighbour.save", saveNeighbourAsk, saveNeighbour, refresh)

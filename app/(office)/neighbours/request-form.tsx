@@ -1,10 +1,10 @@
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
-import type { Interval } from "@/lib/kernel/interval"
 import type { NeighbourChoice } from "@/lib/integration/neighbours/queries/neighbours"
 import type { RequestLine } from "@/lib/integration/neighbours/queries/requests"
 import { typedTimeOf } from "@/lib/integration/neighbours/rules/request-state"
+import type { Interval } from "@/lib/kernel/interval"
 import { saveTimeRequestAction } from "./actions"
 import type { NeighbourWords } from "./words"
 

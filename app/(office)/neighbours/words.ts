@@ -1,8 +1,8 @@
 import type { Translator } from "next-intl"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, spanLabel, type Zone } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 

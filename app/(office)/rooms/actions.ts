@@ -2,6 +2,12 @@
 
 import { refresh } from "next/cache"
 import { getLocale } from "next-intl/server"
+import { officeSettings } from "@/lib/core/office/schema"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { formAction } from "@/lib/platform/action"
+import { clock } from "@/lib/platform/clock"
 import { mayBook } from "@/lib/schedule/bookings/policy"
 import { previewSeries } from "@/lib/schedule/bookings/queries/preview"
 import {
@@ -32,12 +38,6 @@ import { extendBooking } from "@/lib/schedule/bookings/store/extend"
 import { createSeries } from "@/lib/schedule/bookings/store/series"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
-import type { Locale } from "@/lib/kernel/locale"
-import { accept, refuse } from "@/lib/kernel/outcome"
-import { officeSettings } from "@/lib/core/office/schema"
-import { updateOfficeSettings } from "@/lib/core/office/store/settings"
-import { formAction } from "@/lib/platform/action"
-import { clock } from "@/lib/platform/clock"
 import { finderWeek } from "./finder-week"
 
 /** The form leads on to the board, so it is not read again. */

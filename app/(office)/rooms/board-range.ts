@@ -1,12 +1,12 @@
 import { z } from "zod"
 import type { BoardDay } from "@/components/schedule/bookings/types"
-import { minutesOfDay, shiftDay, weekOf } from "@/lib/session/documents/rules/weekly/week-days"
 import { calendarDay } from "@/lib/core/events/schema"
+import { workingDay } from "@/lib/core/office/rules/working-day"
+import type { OfficeSettings } from "@/lib/core/office/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import { workingDay } from "@/lib/core/office/rules/working-day"
-import type { OfficeSettings } from "@/lib/core/office/schema"
+import { minutesOfDay, shiftDay, weekOf } from "@/lib/session/documents/rules/weekly/week-days"
 
 export const VIEWS = ["day", "week", "room"] as const
 export type View = (typeof VIEWS)[number]

@@ -1,9 +1,9 @@
-import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
-import { shiftDay } from "@/lib/session/documents/rules/weekly/week-days"
-import type { UserActor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { travelMinutes } from "@/lib/core/venues/queries/rooms"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
+import { shiftDay } from "@/lib/session/documents/rules/weekly/week-days"
 import { boardDays } from "./board-range"
 
 /** What finding a room on this day needs: everything in all rooms, in the week of the day and the week after. */

@@ -1,11 +1,11 @@
 import type { ReactNode } from "react"
 import { type RoomsTab, RoomsTabs } from "@/components/schedule/bookings/rooms-tabs"
-import { mayBook, mayDecide } from "@/lib/schedule/bookings/policy"
-import { pendingCount } from "@/lib/schedule/bookings/queries/approvals"
+import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import { toMinutes } from "@/lib/kernel/interval"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { roomsFor } from "@/lib/core/venues/queries/rooms"
+import { mayBook, mayDecide } from "@/lib/schedule/bookings/policy"
+import { pendingCount } from "@/lib/schedule/bookings/queries/approvals"
 import { PlainFrame } from "../desk-frame"
 
 /** The layout of the pages about rooms and bookings. Each page checks its own permissions. */

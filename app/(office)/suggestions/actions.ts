@@ -2,11 +2,6 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { accept } from "@/lib/kernel/outcome"
-import { formAction, timedAction } from "@/lib/platform/action"
-import { runAside } from "@/lib/platform/aside"
-import { currentLocale } from "@/lib/platform/i18n"
-import { wordsFor } from "@/lib/platform/messages"
 import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
 import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import {
@@ -43,6 +38,11 @@ import {
 import { handOver, planEachUnit, planUnits, takeBackHandOver } from "@/lib/deputies/suggestions/store/hand-over"
 import { deleteIntake, saveDeskSettings, saveIntake } from "@/lib/deputies/suggestions/store/intakes"
 import { deleteItems, readItemFile, saveAtDesk } from "@/lib/deputies/suggestions/store/staff-entry"
+import { accept } from "@/lib/kernel/outcome"
+import { formAction, timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
 
 export const saveIntakeAction = timedAction("suggestions.intake", intakeAsk, saveIntake, refresh)
 export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeAsk, deleteIntake, refresh)

@@ -5,17 +5,24 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
-import { clauses } from "@/lib/kernel/listed"
-import { dayAndTime } from "@/lib/kernel/zoned"
-import { requireActor } from "@/lib/platform/auth"
-import { clock } from "@/lib/platform/clock"
 import { mayRunDesk } from "@/lib/deputies/suggestions/policy"
 import { type DeskList, deskPage, intakeSources } from "@/lib/deputies/suggestions/queries/pages"
 import { deskLineOf } from "@/lib/deputies/suggestions/rules/desk-steps"
 import { fallsShort } from "@/lib/deputies/suggestions/rules/signers"
-import { authorWords, countWords, numberWords, titleWords, unitWords, type Words } from "@/lib/deputies/suggestions/rules/words"
+import {
+  authorWords,
+  countWords,
+  numberWords,
+  titleWords,
+  unitWords,
+  type Words,
+} from "@/lib/deputies/suggestions/rules/words"
 import { deskView } from "@/lib/deputies/suggestions/schema/asks"
 import { ITEM_STATES, type Item } from "@/lib/deputies/suggestions/schema/item"
+import { clauses } from "@/lib/kernel/listed"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { addressWith, ListFoot, ListSearch, NameLink, type SearchParams } from "../directory/_components/frame"
 import { type DeskRow, DeskTable } from "./_components/desk-table"
 import { IntakeChoice } from "./_components/intake-choice"

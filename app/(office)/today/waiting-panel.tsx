@@ -4,10 +4,10 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import type { ListedItem } from "@/lib/workflows/inbox/queries/waiting"
-import { type Urgency, urgencyOf } from "@/lib/workflows/inbox/rules"
 import type { Locale } from "@/lib/kernel/locale"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
+import type { ListedItem } from "@/lib/workflows/inbox/queries/waiting"
+import { type Urgency, urgencyOf } from "@/lib/workflows/inbox/rules"
 import { settleWaitingAction } from "./actions"
 
 const SHOWN = 8

@@ -3,8 +3,6 @@
 import { refresh } from "next/cache"
 import { revokeFeedAsk } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
-import { formAction } from "@/lib/platform/action"
-import { runAside } from "@/lib/platform/aside"
 import {
   copyRoomInput,
   roomAsk,
@@ -23,6 +21,8 @@ import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
 import { readSketchFile } from "@/lib/core/venues/store/sketch"
 import { setTravel } from "@/lib/core/venues/store/travel"
 import { deleteVenue, saveVenue } from "@/lib/core/venues/store/venue"
+import { formAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
 
 export const saveVenueAction = formAction("venue.save", venueInput, saveVenue, () => refresh())
 export const deleteVenueAction = formAction("venue.delete", venueAsk, deleteVenue, () => refresh())

@@ -1,10 +1,10 @@
 import { getTranslations } from "next-intl/server"
+import { VenueDesk } from "@/components/core/venues/venue-desk"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { VenueDesk } from "@/components/core/venues/venue-desk"
-import { requireActor } from "@/lib/platform/auth"
 import { canEditVenues, possibleKeepers } from "@/lib/core/venues/queries/access"
 import { travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
+import { requireActor } from "@/lib/platform/auth"
 import {
   copyRoomAction,
   deleteRoomAction,

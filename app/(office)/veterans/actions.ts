@@ -2,9 +2,9 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { encodedRollPreview } from "@/lib/veterans/queries/import"
 import {
   arrangeStopAsk,

@@ -1,7 +1,6 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { timedAction } from "@/lib/platform/action"
 import {
   addPeopleAsk,
   askApprovalAsk,
@@ -37,6 +36,7 @@ import { addVisitPeople, editGuest, removeVisitPerson } from "@/lib/logistics/vi
 import { removeStop, saveStop } from "@/lib/logistics/visits/store/programme"
 import { removeStandard, saveStandard } from "@/lib/logistics/visits/store/standards"
 import { cancelVisit, createVisit, deleteVisit, shareVisit, updateVisit } from "@/lib/logistics/visits/store/visit"
+import { timedAction } from "@/lib/platform/action"
 
 export const createVisitAction = timedAction("visit.create", createVisitAsk, createVisit)
 export const updateVisitAction = timedAction("visit.update", updateVisitAsk, updateVisit, refresh)

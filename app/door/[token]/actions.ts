@@ -2,9 +2,9 @@
 
 import { redirect } from "next/navigation"
 import { feedByToken } from "@/lib/core/accounts/store/feed-links"
-import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
 import { clock } from "@/lib/platform/clock"
 import { openAction } from "@/lib/platform/open-action"
+import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
 import { doorAsk } from "./asks"
 
 /**

@@ -5,10 +5,10 @@ import type { Translator } from "next-intl"
 import { getLocale, getTranslations } from "next-intl/server"
 import { DoorFace } from "@/components/schedule/bookings/door-face"
 import { feedByToken } from "@/lib/core/accounts/store/feed-links"
-import { doorView } from "@/lib/schedule/bookings/queries/door"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { clock } from "@/lib/platform/clock"
+import { doorView } from "@/lib/schedule/bookings/queries/door"
 import { doorAction } from "./actions"
 
 export const metadata: Metadata = { referrer: "same-origin", robots: { index: false, follow: false } }

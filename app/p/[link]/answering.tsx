@@ -4,12 +4,12 @@ import { LeaveLine } from "@/components/session/itinerary/leave-line"
 import { CameBadge, leaveAt } from "@/components/session/itinerary/meeting-standing"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { ReceiptForms } from "@/components/session/itinerary/receipt-forms"
-import type { OwnPart } from "@/lib/session/itineraries/queries/own"
-import type { OwnDay } from "@/lib/session/itineraries/rules/own-days"
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import type { InboxItem } from "@/lib/core/notices/queries/inbox"
 import type { Asked } from "@/lib/core/presence/queries/asked"
 import { leaveChoices, partOf } from "@/lib/core/presence/rules/scope"
+import type { OwnPart } from "@/lib/session/itineraries/queries/own"
+import type { OwnDay } from "@/lib/session/itineraries/rules/own-days"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 
 type Props = {
   words: OwnWords

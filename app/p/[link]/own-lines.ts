@@ -1,13 +1,13 @@
 import type { WordedLine } from "@/components/session/itinerary/person-lines"
-import type { OwnDays } from "@/lib/session/itineraries/rules/own-days"
+import type { MeetingStates } from "@/lib/core/meeting-state/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { MeetingStates } from "@/lib/core/meeting-state/schema"
+import { nounSentence } from "@/lib/platform/noun-words"
+import type { OwnDays } from "@/lib/session/itineraries/rules/own-days"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { arrangeLines, type NounLine } from "@/lib/workflows/personal-page/rules"
-import { nounSentence } from "@/lib/platform/noun-words"
 
 /** What the nouns have to say to a person, in words: above the card of their next meeting, and below it. */
 export async function ownLines(

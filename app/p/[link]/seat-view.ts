@@ -1,10 +1,10 @@
 import type { SeatView } from "@/components/session/itinerary/seat-plan"
 import type { LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { wayTo } from "@/lib/core/venues/rules/seat-name"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
 import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
 import { seatMark } from "@/lib/session/itineraries/rules/mini-map"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
-import { wayTo } from "@/lib/core/venues/rules/seat-name"
 
 /** Where the seat of a meeting lies and how to get there; null without a seat, or when the published hall lacks it. */
 async function seatView(

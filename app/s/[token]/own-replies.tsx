@@ -1,8 +1,8 @@
 import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
-import type { Locale } from "@/lib/kernel/locale"
-import { wordsFor } from "@/lib/platform/messages"
 import { signerOfLink, unitOfLink } from "@/lib/deputies/replies/queries/access"
 import { countOwnHandlings } from "@/lib/deputies/replies/queries/own"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
 
 /** The way to what a unit has been handed, or to the replies to a person's items. Nothing while there are none. */
 export async function ownRepliesCard(token: string, link: OpenedLink, locale: Locale) {

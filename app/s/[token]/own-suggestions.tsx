@@ -1,9 +1,9 @@
 import type { ReactNode } from "react"
 import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { authorOfStandingLink, ownWaiting } from "@/lib/deputies/suggestions/queries/own"
 import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { authorOfStandingLink, ownWaiting } from "@/lib/deputies/suggestions/queries/own"
 
 /** A deputy's way to their motions and suggestions, with what waits there. */
 export async function ownSuggestionsCard(token: string, link: OpenedLink, locale: Locale): Promise<ReactNode> {

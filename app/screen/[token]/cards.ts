@@ -1,13 +1,13 @@
 import type { z } from "zod"
-import { seatWords } from "@/lib/session/documents/rules/paper"
+import { cardsIn } from "@/lib/integration/screens/queries/cards"
+import { screenByToken } from "@/lib/integration/screens/queries/screens"
+import { CARD_PIXELS, type CardLook } from "@/lib/integration/screens/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { readInput } from "@/lib/platform/input"
 import { wordsFor } from "@/lib/platform/messages"
-import { cardsIn } from "@/lib/integration/screens/queries/cards"
-import { screenByToken } from "@/lib/integration/screens/queries/screens"
-import { CARD_PIXELS, type CardLook } from "@/lib/integration/screens/schema"
+import { seatWords } from "@/lib/session/documents/rules/paper"
 
 /** The room of a link for name cards, with what the device asks for; or the answer that refuses it. */
 export async function readCardsAsk<S extends z.ZodType>(

@@ -1,13 +1,13 @@
 import type { ReactNode } from "react"
+import { lobbyDay } from "@/lib/integration/screens/queries/lobby"
+import type { ScreenHead } from "@/lib/integration/screens/queries/screens"
+import { lobbyPage } from "@/lib/integration/screens/rules"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, spanLabel, timeOf } from "@/lib/kernel/zoned"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { pagePolicy, policyHeaders, scriptHash } from "@/lib/platform/page-policy"
-import { lobbyDay } from "@/lib/integration/screens/queries/lobby"
-import type { ScreenHead } from "@/lib/integration/screens/queries/screens"
-import { lobbyPage } from "@/lib/integration/screens/rules"
 
 const SECONDS = 15
 

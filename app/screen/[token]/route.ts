@@ -1,6 +1,6 @@
+import { screenByToken } from "@/lib/integration/screens/queries/screens"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
-import { screenByToken } from "@/lib/integration/screens/queries/screens"
 import { cardsPage } from "./cards-page"
 import { lobbyHtml } from "./lobby-page"
 

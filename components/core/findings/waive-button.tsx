@@ -5,8 +5,8 @@ import { useState } from "react"
 import type { z } from "zod"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
-import type { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import type { Outcome } from "@/lib/kernel/outcome"
+import type { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { WaiveDialog } from "./waive-dialog"
 
 export type WaiverActions = {

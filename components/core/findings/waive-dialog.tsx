@@ -8,8 +8,8 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { WaiverWords } from "@/lib/schedule/conflicts/schema/waiver"
 import type { Outcome } from "@/lib/kernel/outcome"
+import type { WaiverWords } from "@/lib/schedule/conflicts/schema/waiver"
 
 const ENDS = ["none", "day", "event"] as const
 type End = (typeof ENDS)[number]

@@ -3,8 +3,8 @@
 import { usePathname, useRouter, useSearchParams } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
-import { unpackTables } from "@/lib/kernel/packed"
 import type { Why } from "@/lib/core/people/rules/why"
+import { unpackTables } from "@/lib/kernel/packed"
 import { NamePicker, type Pickable } from "./name-picker"
 import { WhyAnswer } from "./why-answer"
 

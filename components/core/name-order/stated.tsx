@@ -3,9 +3,9 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { OrderedPerson, StatedCharacter } from "@/lib/core/people/queries/name-order"
 import type { SortAsAsk } from "@/lib/core/people/schema/name-order"
+import type { Outcome } from "@/lib/kernel/outcome"
 import type { SetStrokes } from "./stroke-form"
 import { signsOf } from "./stroke-signs"
 

@@ -5,9 +5,9 @@ import { type FormEvent, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome } from "@/lib/kernel/outcome"
 import { isHan } from "@/lib/core/names/rules/han"
 import type { StrokesAsk } from "@/lib/core/people/schema/name-order"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { STROKE_SIGNS, signsOf } from "./stroke-signs"
 
 export type SetStrokes = (ask: StrokesAsk) => Promise<Outcome<{ character: string }>>

@@ -1,8 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { messageWith } from "@/lib/kernel/sentence"
 import type { Why, WhyStep } from "@/lib/core/people/rules/why"
+import { messageWith } from "@/lib/kernel/sentence"
 import { StrokeSigns } from "./stroke-signs"
 
 /** The arguments of a step's message. Without a delegation there is a separate text. */

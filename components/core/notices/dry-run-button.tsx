@@ -6,8 +6,8 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { DryRun } from "@/lib/core/notices/store/rounds"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { RoundWords } from "./round-summary"
 
 /** 发送预览: what would be sent, without sending it. */

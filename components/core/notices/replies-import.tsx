@@ -16,7 +16,7 @@ type Props = {
 
 /** Reads a filled receipt, shows what it says, and takes it after a look. */
 export function RepliesImport({ eventId, read, take }: Props) {
-  const t = useTranslations("units")
+  const t = useTranslations("unitReceipts")
   const [preview, setPreview] = useState<RepliesPreview | null>(null)
   const close = () => setPreview(null)
   return (

@@ -2,9 +2,9 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
+import type { NoticeHead } from "@/lib/core/notices/queries/notices"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
-import type { NoticeHead } from "@/lib/core/notices/queries/notices"
 
 /** All notices sent, with the numbers of people who have read and answered them. */
 export async function SentList({

@@ -1,5 +1,4 @@
 import type { z } from "zod"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import type { ShownReach } from "@/lib/core/notices/rules/reach"
 import type { enterAnswerAsk, noticeInput, remindAsk, retryMailAsk } from "@/lib/core/notices/schema"
@@ -7,6 +6,7 @@ import type { SentNotice } from "@/lib/core/notices/store/create"
 import type { Reminded } from "@/lib/core/notices/store/remind"
 import type { Standing } from "@/lib/core/presence/rules/answer"
 import type { decideAsk } from "@/lib/core/presence/schema"
+import type { Outcome } from "@/lib/kernel/outcome"
 
 type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
 

@@ -7,9 +7,9 @@ import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome } from "@/lib/kernel/outcome"
 import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { FORM_PARTS, PersonFields } from "./person-fields"
 
 type Props = {

@@ -1,7 +1,7 @@
 import type { TurnAction } from "@/components/core/undo/use-history"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { ParticipantPatch } from "@/lib/core/people/schema"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
+import type { Outcome } from "@/lib/kernel/outcome"
 
 type InEvent = { eventId: string }
 

@@ -1,8 +1,8 @@
 import { useState } from "react"
 import { useAction } from "@/components/ui/use-action"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { RosterPage } from "@/lib/core/people/rules/roster-page"
 import type { RosterRow } from "@/lib/core/people/schema"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 
 export type Chosen = Pick<RosterRow, "id" | "displayName" | "hanging">
 

@@ -1,9 +1,9 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import type { Zone } from "@/lib/kernel/zoned"
 import { stepText, stepTime } from "@/lib/core/undo-steps/rules/words"
 import type { StepHead } from "@/lib/core/undo-steps/schema"
+import type { Zone } from "@/lib/kernel/zoned"
 
 /** Words for changes that can be taken back: what was done, and what a press would undo or redo. */
 export function useStepWords(zone: Zone) {

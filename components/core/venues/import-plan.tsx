@@ -9,9 +9,9 @@ import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
 import { useToast } from "@/components/ui/toasts"
 import { useList } from "@/components/ui/use-list"
+import type { Change, FieldChange, RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { messageOfData } from "@/lib/kernel/sentence"
-import type { Change, FieldChange, RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
 
 const TONE = { create: "pine", update: "amber", unchanged: "neutral" } as const
 const MOST_PROBLEMS = 200

@@ -2,11 +2,11 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
-import { enumerated } from "@/lib/kernel/listed"
 import { readLabels, readWhole, writeLabels } from "@/lib/core/venues/rules/edit/typed"
 import { rowLabels } from "@/lib/core/venues/rules/numbering"
 import type { HallNumbering } from "@/lib/core/venues/schema"
 import { NUMBERING_SCHEMES } from "@/lib/core/venues/schema/hall-parts"
+import { enumerated } from "@/lib/kernel/listed"
 import { TypedField } from "./typed-field"
 
 const RUNS = ["row", "section", "block"] as const

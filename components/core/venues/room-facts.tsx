@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { useList } from "@/components/ui/use-list"
-import { clockText } from "@/lib/kernel/day-minutes"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { clockText } from "@/lib/kernel/day-minutes"
 
 /** The data of a room in one line. */
 export function RoomFacts({ room }: { room: RoomDto }) {

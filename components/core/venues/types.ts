@@ -1,6 +1,13 @@
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
-import type { HallDescription, HallSaved, OpenDays, RoomLayout, RoomsImported, SketchRead } from "@/lib/core/venues/schema"
+import type {
+  HallDescription,
+  HallSaved,
+  OpenDays,
+  RoomLayout,
+  RoomsImported,
+  SketchRead,
+} from "@/lib/core/venues/schema"
+import type { Outcome } from "@/lib/kernel/outcome"
 
 type Action<I, T> = (input: I) => Promise<Outcome<T>>
 

@@ -1,8 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import type { AbsenceSettings } from "@/lib/core/events/schema/attendance"
 import { SHIPPED_RULE_SETS } from "@/lib/day/absence-rules/rules/shipped"
 import { absenceRuleText, conversionTexts } from "@/lib/day/absence-rules/rules/words"
-import type { AbsenceSettings } from "@/lib/core/events/schema/attendance"
 
 /** The fields in which a body or an event chooses its absence rules. The form gets them as `settings`. */
 export function RuleFields({ settings: { ruleSets, ownRules, termFrom } }: { settings: AbsenceSettings }) {

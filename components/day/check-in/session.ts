@@ -1,6 +1,6 @@
-import { DeviceQueue, type QueueState } from "@/components/workflows/offline/queue"
 import { newNonce } from "@/components/ui/live/nonce"
 import { inRounds } from "@/components/ui/live/polling"
+import { DeviceQueue, type QueueState } from "@/components/workflows/offline/queue"
 import { withFeed } from "@/lib/day/attendance/rules/feed"
 import type { SentEntry, SyncAsk } from "@/lib/day/attendance/schema/asks"
 import { BATCH_SIZE, type DeviceCard, type RegisterCopy, type SyncAnswer } from "@/lib/day/attendance/schema/register"

@@ -1,12 +1,12 @@
 import { newNonce } from "@/components/ui/live/nonce"
 import { Observed } from "@/components/ui/live/observed"
 import { inRounds } from "@/components/ui/live/polling"
-import type { ClockAnchor, ClockReading } from "@/lib/kernel/device-clock"
-import { advanceClock } from "@/lib/kernel/device-clock"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { withPresses } from "@/lib/day/run-sheet/rules/run"
 import type { LiveNews, RunPress } from "@/lib/day/run-sheet/schema"
 import { MOST_PRESSES } from "@/lib/day/run-sheet/schema/choices"
+import type { ClockAnchor, ClockReading } from "@/lib/kernel/device-clock"
+import { advanceClock } from "@/lib/kernel/device-clock"
+import type { Refusal } from "@/lib/kernel/outcome"
 export type FirstNews = LiveNews & Required<Pick<LiveNews, "sheet" | "marks">>
 
 /** What a run needs of its device. `send` posts when it has a body. */

@@ -2,9 +2,9 @@ import { useTranslations } from "next-intl"
 import type { ComponentProps } from "react"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import { timeOf } from "@/lib/kernel/zoned"
 import type { Voting } from "@/lib/day/votes/queries"
 import type { BoxCount, Marks, SheetLayout } from "@/lib/day/votes/schema/count"
+import { timeOf } from "@/lib/kernel/zoned"
 
 /** A number of votes or ballots. */
 export const VotesField = (props: ComponentProps<typeof TextField>) => (

@@ -5,7 +5,6 @@ import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import { messageOfData } from "@/lib/kernel/sentence"
 import {
   BALLOT_COLOURS,
   type ElectionPost,
@@ -14,6 +13,7 @@ import {
   type KeptElection,
   RULE_CHOICES,
 } from "@/lib/day/votes/schema/election"
+import { messageOfData } from "@/lib/kernel/sentence"
 import { NamesField, type PersonToPick } from "./names-field"
 import { PostFields } from "./post-fields"
 

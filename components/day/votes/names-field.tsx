@@ -2,9 +2,9 @@
 
 import { useTranslations } from "next-intl"
 import { type Choice, PickBox } from "@/components/ui/pick-box"
-import type { RollPerson } from "@/lib/day/attendance/schema/register"
 import { nameKey, normaliseName } from "@/lib/core/names/rules/normalise"
 import { keyMatcher } from "@/lib/core/names/rules/search"
+import type { RollPerson } from "@/lib/day/attendance/schema/register"
 import { namesInText } from "@/lib/day/votes/rules/pasted-names"
 
 export type PersonToPick = Pick<RollPerson, "name" | "group" | "unit" | "category" | "member"> & {

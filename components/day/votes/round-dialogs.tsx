@@ -3,11 +3,11 @@ import type { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type { Voting } from "@/lib/day/votes/queries"
 import { boxIdsOf } from "@/lib/day/votes/rules/boxes"
 import { isVoid } from "@/lib/day/votes/rules/double-entry"
 import type { annulElectionAsk, issueAsk, KeptElection, OneElection, returnAsk } from "@/lib/day/votes/schema/election"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { HeadCountField, VotesField } from "./count-fields"
 
 // The steps that every round of ballots has, in an election and in a poll.

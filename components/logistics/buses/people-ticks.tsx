@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { TickGroups } from "@/components/ui/tick-groups"
-import { partyName } from "@/lib/logistics/buses/rules/words"
 import type { Participant } from "@/lib/core/people/schema"
+import { partyName } from "@/lib/logistics/buses/rules/words"
 
 type Props = { people: readonly Participant[]; labelOf: (id: string) => string; given?: readonly string[] }
 

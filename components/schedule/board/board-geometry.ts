@@ -1,5 +1,5 @@
-import { inLanes } from "@/lib/kernel/lanes"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { inLanes } from "@/lib/kernel/lanes"
 
 /** A day of the schedule: [from, to) in minutes since the epoch. */
 export type BoardDay = { iso: string; label: string; from: number; to: number }

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { Fragment } from "react"
-import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
 import { freeHour, type Laned, NO_ROOM } from "./board-geometry"
 import { RowHint } from "./hand/row-hint"
 import { type Marks, MeetingTile } from "./meeting-tile"

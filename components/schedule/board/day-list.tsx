@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
 import { Menu } from "@/components/ui/menu"
-import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { defaultPlacement, ofDay } from "./board-geometry"
 import type { Scene } from "./scene"
 

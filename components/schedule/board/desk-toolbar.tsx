@@ -1,8 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { Segmented } from "@/components/ui/segmented"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
+import { Segmented } from "@/components/ui/segmented"
 import { DayTabs } from "./day-tabs"
 import { type Scene, VIEWS, type View } from "./scene"
 import type { Live } from "./use-live"

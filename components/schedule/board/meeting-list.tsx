@@ -3,9 +3,9 @@
 import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
 import { Scroller } from "@/components/ui/scroller"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 
 type Node = { meeting: MeetingPlan; depth: number }
 

@@ -3,9 +3,9 @@
 import { useTranslations } from "next-intl"
 import { memo } from "react"
 import { classNames } from "@/components/ui/class-names"
-import type { Finding } from "@/lib/schedule/conflicts/schema"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Laned } from "./board-geometry"
 
 export type Marks = {

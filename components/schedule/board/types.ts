@@ -1,10 +1,6 @@
 import type { z } from "zod"
 import type { Waiver } from "@/components/core/findings/waived-by"
 import type { TurnAction } from "@/components/core/undo/use-history"
-import type { ApprovalState, askRoomAsk, confirmRoomAsk } from "@/lib/schedule/bookings/schema"
-import type { MoveImpact } from "@/lib/schedule/conflicts/rules/move-impact"
-import type { Finding } from "@/lib/schedule/conflicts/schema"
-import type { Outcome } from "@/lib/kernel/outcome"
 import type {
   cancelMeetingAsk,
   copyMeetingAsk,
@@ -16,6 +12,10 @@ import type {
   updateMeetingAsk,
 } from "@/lib/core/meetings/schema"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { ApprovalState, askRoomAsk, confirmRoomAsk } from "@/lib/schedule/bookings/schema"
+import type { MoveImpact } from "@/lib/schedule/conflicts/rules/move-impact"
+import type { Finding } from "@/lib/schedule/conflicts/schema"
 
 type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>) => Promise<Outcome<T>>
 

@@ -2,12 +2,12 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
+import type { Locale } from "@/lib/kernel/locale"
+import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import type { Alternative } from "@/lib/schedule/conflicts/rules/alternatives"
 import { type Prepared, prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import { alternativeSentence, findingSentence } from "@/lib/schedule/conflicts/rules/words"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
-import type { Locale } from "@/lib/kernel/locale"
-import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 
 export type ConflictWords = {
   prepared: Prepared

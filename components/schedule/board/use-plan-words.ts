@@ -2,12 +2,12 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { Scene } from "./scene"
 import { useConflictWords } from "./use-conflict-words"
 

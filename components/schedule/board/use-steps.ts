@@ -2,13 +2,13 @@
 
 import { useTranslations } from "next-intl"
 import { useMemo, useRef } from "react"
+import { useHistory } from "@/components/core/undo/use-history"
 import type { Sent } from "@/components/ui/saving/save-queue"
 import { useSaveQueue } from "@/components/ui/saving/use-save-queue"
-import { useHistory } from "@/components/core/undo/use-history"
-import { accept } from "@/lib/kernel/outcome"
 import { afterStep, type BoardStep } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { MadeStep, Undoable } from "@/lib/core/undo-steps/schema"
+import { accept } from "@/lib/kernel/outcome"
 import type { Opened } from "./scene"
 import type { ScheduleActions } from "./types"
 

@@ -2,10 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
-import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
-import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { VenueDto } from "@/lib/core/venues/schema"
+import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
+import type { Finding } from "@/lib/schedule/conflicts/schema"
 import { type BoardDay, ofDay } from "./board-geometry"
 
 /** The whole session: rooms as rows, days as columns, meetings as lines. Clicking a day opens its board. */

@@ -1,6 +1,6 @@
-import type { OccurrenceChoice, OccurrencePreview } from "@/lib/schedule/bookings/schema"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import type { OccurrenceChoice, OccurrencePreview } from "@/lib/schedule/bookings/schema"
 
 /** The value of an occurrence's select: "" undecided, "as" as the rule says, "skip", "keep", "offer:<n>", "custom". */
 export type Decision = { value: string; custom: { day: string; from: string; to: string; roomId: string } | null }

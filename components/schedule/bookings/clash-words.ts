@@ -1,8 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
 import type { Zone } from "@/lib/kernel/zoned"
+import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
 import { useRoomWords } from "./use-room-words"
 
 /** The sentence for the conflict of an occurrence. */

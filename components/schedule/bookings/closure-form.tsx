@@ -7,8 +7,8 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import type { VenueDto } from "@/lib/core/venues/schema"
+import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { TimeFields } from "./time-fields"
 
 type ClosureAsk = {

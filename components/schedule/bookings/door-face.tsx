@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
-import type { DoorEntry, DoorView } from "@/lib/schedule/bookings/queries/door"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, spanLabel, timeOf } from "@/lib/kernel/zoned"
+import type { DoorEntry, DoorView } from "@/lib/schedule/bookings/queries/door"
 import { type DoorState, doorOffers, doorState } from "./door-state"
 
 const SHOWN = 4

@@ -1,10 +1,10 @@
-import type { Repeat } from "@/lib/schedule/bookings/rules/repeat"
-import type { BookingDto } from "@/lib/schedule/bookings/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes, type Interval, interval, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf, instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
-import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Repeat } from "@/lib/schedule/bookings/rules/repeat"
+import type { BookingDto } from "@/lib/schedule/bookings/schema"
 import type { NamedPerson } from "./people-field"
 
 /** The values of the booking form. */

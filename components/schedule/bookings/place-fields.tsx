@@ -2,8 +2,8 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
-import { messageWith } from "@/lib/kernel/sentence"
 import type { RoomDto, VenueDto } from "@/lib/core/venues/schema"
+import { messageWith } from "@/lib/kernel/sentence"
 import { type BookingForm, expectedOf, misfits } from "./form-state"
 
 /** Room, layout, number of people and equipment, with warnings about what the room lacks. */

@@ -1,6 +1,6 @@
-import type { RoomEntry } from "@/lib/schedule/bookings/schema"
-import type { Interval } from "@/lib/kernel/interval"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Interval } from "@/lib/kernel/interval"
+import type { RoomEntry } from "@/lib/schedule/bookings/schema"
 
 /** The entries within a period. */
 export const within = (entries: readonly RoomEntry[], { from, to }: Interval): RoomEntry[] =>

@@ -1,7 +1,7 @@
-import type { RoomEntry } from "@/lib/schedule/bookings/schema"
+import type { VenueDto } from "@/lib/core/venues/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { VenueDto } from "@/lib/core/venues/schema"
+import type { RoomEntry } from "@/lib/schedule/bookings/schema"
 
 export type Act<I, T = unknown> = (input: I) => Promise<Outcome<T>>
 

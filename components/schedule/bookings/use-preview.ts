@@ -2,8 +2,8 @@
 
 import { useEffect, useState } from "react"
 import { useRefusalWords } from "@/components/ui/refusal-words"
-import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
 import type { Refusal } from "@/lib/kernel/outcome"
+import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
 import type { FormFields } from "./form-state"
 import type { Act } from "./types"
 

@@ -1,10 +1,10 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import type { RoomEntry } from "@/lib/schedule/bookings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, spanLabel, timeOf, type Zone } from "@/lib/kernel/zoned"
+import type { RoomEntry } from "@/lib/schedule/bookings/schema"
 import { lookOf } from "./entry-look"
 
 /** Formats times and entries in the office's zone. */

@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { memo } from "react"
 import { classNames } from "@/components/ui/class-names"
-import type { Block } from "@/lib/schedule/conflicts/rules/finder/busy-blocks"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Block } from "@/lib/schedule/conflicts/rules/finder/busy-blocks"
 import { HATCH, ROW } from "./measures"
 import type { Axis } from "./time-axis"
 

@@ -4,8 +4,8 @@ import { useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
 import { Button, LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import type { Block } from "@/lib/schedule/conflicts/rules/finder/busy-blocks"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Block } from "@/lib/schedule/conflicts/rules/finder/busy-blocks"
 
 /** All entries of one person as a list. Meetings can be opened from here. */
 export function PersonTimes({

@@ -1,7 +1,7 @@
-import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
-import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
+import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
+import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 
 /** The people shown: those of a meeting, or a group. */
 export type Subject =

@@ -1,9 +1,9 @@
-import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
-import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
+import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 
 /** The values of the search fields. */
 export type Query = {

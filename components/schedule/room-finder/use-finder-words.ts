@@ -2,14 +2,14 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
-import type { AgainstReason, ForReason, TimeReason } from "@/lib/schedule/conflicts/rules/finder/reasons"
-import { advantageSentence, drawbackSentence, timeSentence } from "@/lib/schedule/conflicts/rules/finder/words"
-import type { Prepared, Slot } from "@/lib/schedule/conflicts/rules/prepare"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Sentence, sentenceText, sourceLabel } from "@/lib/kernel/sentence"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { AgainstReason, ForReason, TimeReason } from "@/lib/schedule/conflicts/rules/finder/reasons"
+import { advantageSentence, drawbackSentence, timeSentence } from "@/lib/schedule/conflicts/rules/finder/words"
+import type { Prepared, Slot } from "@/lib/schedule/conflicts/rules/prepare"
 
 export type FinderWords = {
   speaksFor: (reason: ForReason) => string

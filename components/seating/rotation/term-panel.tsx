@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
-import type { SessionOfTerm } from "@/lib/seating/rules/rotation/term"
 import { groupColour, groupPlaces } from "@/lib/core/venues/rules/group-colours"
+import type { SessionOfTerm } from "@/lib/seating/rules/rotation/term"
 
 /** The term at a glance: one line for each session, with the delegations as they sit in the hall. */
 export function TermPanel({

@@ -6,8 +6,8 @@ import { seatWords } from "@/components/seating/seat-map/seat-words"
 import { Button } from "@/components/ui/button"
 import { PrintSheet } from "@/components/ui/print-sheet"
 import { useToast } from "@/components/ui/toasts"
-import type { CardMove } from "@/lib/seating/schema/change"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { CardMove } from "@/lib/seating/schema/change"
 import { CardSheet } from "./card-sheet"
 
 /** The cards in walking order, for reading on a phone, copying into a message, or printing. */

@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { useEffect, useRef } from "react"
 import { Button } from "@/components/ui/button"
-import type { ChangeProposal } from "@/lib/seating/schema/change"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { ChangeProposal } from "@/lib/seating/schema/change"
 import { CardList } from "./card-list"
 
 /** The applied change, with the cards that still have to be moved. Takes the focus from the removed button. */

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
-import type { SeatChange } from "@/lib/seating/schema/change"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatChange } from "@/lib/seating/schema/change"
 
 /** All parts of the change so far, each with a button to remove it. */
 export function ChangeItems({

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { Callout } from "@/components/ui/panel"
-import type { ChangeProposal, LateChangeView } from "@/lib/seating/schema/change"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { ChangeProposal, LateChangeView } from "@/lib/seating/schema/change"
 import { ProposalRow } from "./proposal-row"
 
 /**

@@ -1,5 +1,5 @@
-import type { SeatingPerson } from "@/lib/seating/schema"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatingPerson } from "@/lib/seating/schema"
 import type { LateChangeSlot } from "./types"
 
 export type LateChangePanelProps = {

@@ -4,10 +4,10 @@ import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { useList } from "@/components/ui/use-list"
+import type { Seat } from "@/lib/core/venues/schema"
 import { clauses, phrases } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import type { ChangeProposal, LineHead, ParityChange } from "@/lib/seating/schema/change"
-import type { Seat } from "@/lib/core/venues/schema"
 import { CardList } from "./card-list"
 
 const NAMED = 3

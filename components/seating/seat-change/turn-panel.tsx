@@ -1,9 +1,9 @@
 import { useTranslations } from "next-intl"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
 import { Callout, Panel } from "@/components/ui/panel"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { RoomTurn } from "@/lib/seating/rules/change/change-over"
 import { changeOverTime } from "@/lib/seating/rules/change/change-over"
-import type { HallGeometry } from "@/lib/core/venues/schema"
 import { TurnTable } from "./turn-table"
 
 /** Shows a warning if more people than this are needed. */

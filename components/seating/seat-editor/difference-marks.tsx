@@ -2,8 +2,8 @@
 
 import { memo, type ReactNode } from "react"
 import { px, py } from "@/components/seating/seat-map/scale"
-import type { PlanDifference } from "@/lib/seating/rules/plan-differences"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { PlanDifference } from "@/lib/seating/rules/plan-differences"
 import { type HandStore, useHandState } from "./hand-store"
 import { type Frame, MARK_COLOURS, SeatFrame } from "./seat-frame"
 

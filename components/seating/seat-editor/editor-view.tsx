@@ -1,9 +1,9 @@
 "use client"
 
 import { type RefObject, useCallback, useMemo } from "react"
-import type { PlanComparison } from "@/lib/seating/rules/plan-differences"
 import type { HallView } from "@/lib/core/venues/rules/view"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { PlanComparison } from "@/lib/seating/rules/plan-differences"
 import type { OpenDialog } from "./editor-dialogs"
 import { groupLabels } from "./group-labels"
 import type { Hand } from "./hand/make-hand"

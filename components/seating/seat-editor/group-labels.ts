@@ -1,5 +1,5 @@
-import type { SeatingGroup, SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatingGroup, SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 
 export type GroupLabel = { groupId: string; text: string; x: number; y: number }
 

@@ -3,8 +3,8 @@
 import { useMemo } from "react"
 import { GroupSwatch } from "@/components/seating/seat-map/group-swatch"
 import { CATEGORIES } from "@/lib/core/people/schema"
-import type { SeatingGroup, SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import { groupPlaces } from "@/lib/core/venues/rules/group-colours"
+import type { SeatingGroup, SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import { useSeatingWords } from "./use-words"
 
 /** The delegations with their colour, pattern and number of seats. A click highlights one and selects its seats. */

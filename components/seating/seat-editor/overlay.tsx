@@ -1,9 +1,9 @@
 "use client"
 
 import { px, py } from "@/components/seating/seat-map/scale"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { PlanDifference } from "@/lib/seating/rules/plan-differences"
 import type { PlaceIndex } from "@/lib/seating/schema/placing"
-import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { DifferenceMarks } from "./difference-marks"
 import { GroupLabelMarks } from "./group-label-marks"
 import type { GroupLabel } from "./group-labels"

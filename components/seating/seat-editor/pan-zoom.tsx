@@ -1,7 +1,16 @@
 "use client"
 
 import { type ReactNode, type Ref, useCallback, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react"
-import { brought, fitted, type Part, pulled, revealed, type View, WHOLE, zoomedTo } from "@/lib/core/venues/rules/pan-zoom"
+import {
+  brought,
+  fitted,
+  type Part,
+  pulled,
+  revealed,
+  type View,
+  WHOLE,
+  zoomedTo,
+} from "@/lib/core/venues/rules/pan-zoom"
 import { useGesture } from "./use-gesture"
 import { ZoomBar } from "./zoom-bar"
 

@@ -6,9 +6,9 @@ import { GroupSwatch } from "@/components/seating/seat-map/group-swatch"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
-import type { SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import type { SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import { useSeatingWords } from "./use-words"
 
 const BY_NAME = ["stroke_position", "list_position", "rotated_position"]

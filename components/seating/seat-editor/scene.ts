@@ -1,6 +1,6 @@
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatingPerson, SeatingPlanDto, SeatingSeat } from "@/lib/seating/schema"
 import type { PlaceIndex } from "@/lib/seating/schema/placing"
-import type { Seat } from "@/lib/core/venues/schema"
 import type { Judge } from "./use-placing"
 import type { Bindings } from "./use-requirements"
 

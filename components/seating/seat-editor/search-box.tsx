@@ -5,9 +5,9 @@ import { inputClass } from "@/components/ui/field"
 import { optionKeys } from "@/components/ui/option-keys"
 import { OptionList } from "@/components/ui/option-list"
 import { matchesKey } from "@/lib/core/names/rules/search"
-import type { SeatingPerson } from "@/lib/seating/schema"
 import { findSeats } from "@/lib/core/venues/rules/find-seats"
 import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatingPerson } from "@/lib/seating/schema"
 import { useSeatingWords } from "./use-words"
 
 const SHOWN = 8

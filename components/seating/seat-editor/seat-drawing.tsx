@@ -9,10 +9,10 @@ import { SeatLayer, type SeatLooks } from "@/components/seating/seat-map/seat-la
 import { SeatPatterns } from "@/components/seating/seat-map/seat-patterns"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
 import { useAlive } from "@/components/ui/use-alive"
-import { hallRows } from "@/lib/seating/rules/placing"
 import { type Direction, neighbourSeat } from "@/lib/core/venues/rules/neighbours"
 import type { HallView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { hallRows } from "@/lib/seating/rules/placing"
 import { useChosenOptions } from "./use-chosen-options"
 
 const ARROWS: Record<string, Direction> = { ArrowLeft: "left", ArrowRight: "right", ArrowUp: "up", ArrowDown: "down" }

@@ -2,10 +2,10 @@
 
 import { BoxSelect, Lock, MousePointer2, Redo2, Undo2, Users } from "lucide-react"
 import { useTranslations } from "next-intl"
-import { Button } from "@/components/ui/button"
-import { Menu, type MenuEntry } from "@/components/ui/menu"
 import { once } from "@/components/core/undo/undo-buttons"
 import type { PageHistory } from "@/components/core/undo/use-history"
+import { Button } from "@/components/ui/button"
+import { Menu, type MenuEntry } from "@/components/ui/menu"
 import type { HallView } from "@/lib/core/venues/rules/view"
 import type { Hand } from "./hand/make-hand"
 import { useHandState } from "./hand-store"

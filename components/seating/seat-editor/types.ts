@@ -1,7 +1,8 @@
 import type { z } from "zod"
+import type { TurnAction } from "@/components/core/undo/use-history"
 import type { LateChangeSlot } from "@/components/seating/seat-change/types"
 import type { BrokenAhead } from "@/components/seating/seat-constraints/preview-verdicts"
-import type { TurnAction } from "@/components/core/undo/use-history"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SentPlan } from "@/lib/seating/rules/sent-plan"
 import type {
@@ -17,7 +18,6 @@ import type {
   StepDone,
 } from "@/lib/seating/schema"
 import type { Infeasible } from "@/lib/seating/schema/infeasible"
-import type { Undoable } from "@/lib/core/undo-steps/schema"
 
 type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>
 

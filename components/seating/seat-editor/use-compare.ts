@@ -1,9 +1,9 @@
 "use client"
 
 import { useMemo } from "react"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import { comparePlans, type PlanComparison } from "@/lib/seating/rules/plan-differences"
 import type { SeatingSeat, SeatTaken } from "@/lib/seating/schema"
-import type { HallGeometry } from "@/lib/core/venues/schema"
 
 /** The differences between another version and the plan on screen, updated while editing; null = no comparison. */
 export const useCompare = (

@@ -1,11 +1,11 @@
 "use client"
 
 import { useMemo } from "react"
+import type { Seat } from "@/lib/core/venues/schema"
 import { strays } from "@/lib/seating/rules/beside"
 import { decidePlacing, hallRows, placeIndex } from "@/lib/seating/rules/placing"
 import type { SeatingPerson, SeatingPlanDto, SeatingSeat, SeatMove } from "@/lib/seating/schema"
 import type { PlaceRefusal } from "@/lib/seating/schema/placing"
-import type { Seat } from "@/lib/core/venues/schema"
 import { useRequirements } from "./use-requirements"
 import { useSeatingWords } from "./use-words"
 

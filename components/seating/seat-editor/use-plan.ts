@@ -1,9 +1,9 @@
 "use client"
 
 import { useMemo } from "react"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import { geometryOf, type SentPlan, unpacked } from "@/lib/seating/rules/sent-plan"
 import type { SeatingPlanDto } from "@/lib/seating/schema"
-import type { HallGeometry } from "@/lib/core/venues/schema"
 
 /**
  * The plan with its hall. The page is read again after every step, but the geometry is computed again only when the

@@ -2,11 +2,11 @@
 
 import { useRouter } from "next/navigation"
 import { useEffect, useMemo, useRef, useState } from "react"
-import { useSaveQueue } from "@/components/ui/saving/use-save-queue"
 import { type TurnAction, useHistory } from "@/components/core/undo/use-history"
+import { useSaveQueue } from "@/components/ui/saving/use-save-queue"
+import type { Undoable } from "@/lib/core/undo-steps/schema"
 import { changedSeats, isEmptyStep, type PlanStep, withSteps } from "@/lib/seating/rules/steps"
 import type { SeatingPlanDto, SeatingSeat, StepDone } from "@/lib/seating/schema"
-import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { SeatingActions } from "./types"
 
 /** Findings are read again this long after the last confirmed step (milliseconds). */

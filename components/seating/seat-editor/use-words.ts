@@ -2,10 +2,10 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
+import type { Seat } from "@/lib/core/venues/schema"
 import { messageWith, plainValues } from "@/lib/kernel/sentence"
 import { reasonValues, wordValues } from "@/lib/seating/rules/word-values"
 import type { SeatingFinding, SeatingNote, SeatReason } from "@/lib/seating/schema"
-import type { Seat } from "@/lib/core/venues/schema"
 
 /** Formats the codes of the seating rules. */
 export function useSeatingWords() {

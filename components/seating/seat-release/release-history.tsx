@@ -4,11 +4,11 @@ import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
-import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
-import { type SeatState, stateText } from "@/lib/session/documents/schema/states"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { ReleaseStatus } from "@/lib/seating/schema/release"
+import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
+import { type SeatState, stateText } from "@/lib/session/documents/schema/states"
 import { stateWords } from "./state-words"
 
 const TONES: Record<ReleaseStatus, Tone> = {

@@ -1,8 +1,8 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { classNames } from "@/components/ui/class-names"
-import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
+import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
 
 type Step = { key: "arranged" | "submitted" | "checked" | "approved" | "printed"; done: string | null }
 

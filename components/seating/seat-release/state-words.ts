@@ -1,7 +1,7 @@
 import type { Translator } from "next-intl"
-import type { SeatState } from "@/lib/session/documents/schema/states"
-import type { SeatParts } from "@/lib/seating/schema"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { SeatParts } from "@/lib/seating/schema"
+import type { SeatState } from "@/lib/session/documents/schema/states"
 
 /** "第 2 稿", "已发布第 3 版", "现在的座次"; `t`: words of `releases`. */
 export const stateWords = (t: Translator<"releases">, state: SeatState): string =>

@@ -1,8 +1,8 @@
 import type { Unreadable } from "@/lib/kernel/frozen"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { NotSaved } from "@/lib/kernel/saving"
-import type { SeatsApproved } from "@/lib/workflows/publishing/store/release"
 import type { ReleaseRefusal } from "@/lib/seating/schema/release"
+import type { SeatsApproved } from "@/lib/workflows/publishing/store/release"
 
 type Refused =
   | ReleaseRefusal

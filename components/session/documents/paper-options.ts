@@ -1,7 +1,7 @@
 import type { MessageKey, Translator } from "next-intl"
+import { READING_ORDERS } from "@/lib/seating/rules/release/read-aloud"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
 import { CARD_FORMATS, CARD_GROUNDS, TILINGS } from "@/lib/session/documents/schema"
-import { READING_ORDERS } from "@/lib/seating/rules/release/read-aloud"
 
 /** A choice for a document. `name` as in the URL; the first option is the default. */
 type PaperOption = { name: string; label: string; options: readonly { value: string; label: string }[] }

@@ -1,13 +1,13 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { Panel } from "@/components/ui/panel"
-import type { PrintDesk } from "@/lib/session/documents/queries/desk"
-import { printHistory, printVariant } from "@/lib/session/documents/rules/printed/history"
-import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { momentLabel } from "@/lib/kernel/zoned"
+import type { PrintDesk } from "@/lib/session/documents/queries/desk"
+import { printHistory, printVariant } from "@/lib/session/documents/rules/printed/history"
+import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { printSource } from "./print-source"
 
 const SHOWN = 20

@@ -1,6 +1,6 @@
+import { momentLabel } from "@/lib/kernel/zoned"
 import { changeParts, type MeetingStarts } from "@/lib/session/itineraries/rules/change-words"
 import type { Change } from "@/lib/session/itineraries/schema"
-import { momentLabel } from "@/lib/kernel/zoned"
 import { ChangeLine } from "./change-line"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"

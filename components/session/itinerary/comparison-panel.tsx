@@ -1,8 +1,8 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { changeParts } from "@/lib/session/itineraries/rules/change-words"
 import type { Locale } from "@/lib/kernel/locale"
+import { changeParts } from "@/lib/session/itineraries/rules/change-words"
 import type { Comparison } from "@/lib/workflows/publishing/queries/desk"
 import { ChangeList } from "./change-list"
 

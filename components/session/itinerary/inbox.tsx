@@ -1,7 +1,7 @@
 import { Badge } from "@/components/ui/badge"
-import { momentLabel } from "@/lib/kernel/zoned"
 import type { InboxItem } from "@/lib/core/notices/queries/inbox"
 import { isOpen } from "@/lib/core/presence/rules/answer"
+import { momentLabel } from "@/lib/kernel/zoned"
 import type { OwnWords } from "./own-words"
 
 type Props = { words: OwnWords; link: string; items: readonly InboxItem[]; zone: string }

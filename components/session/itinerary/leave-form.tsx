@@ -1,7 +1,7 @@
 import { optionsFor } from "@/components/ui/field-group"
 import type { AttendanceSettings } from "@/lib/core/events/schema/attendance"
-import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
 import type { LeaveDay } from "@/lib/core/presence/rules/scope"
+import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
 import { Choice, Line, Send } from "./form-parts"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"

@@ -1,6 +1,6 @@
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import type { Asked } from "@/lib/core/presence/queries/asked"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import type { OwnWords } from "./own-words"
 import { StandingBadge } from "./receipt-forms"
 

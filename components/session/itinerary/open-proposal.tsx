@@ -1,8 +1,8 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Callout } from "@/components/ui/panel"
-import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
+import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
 
 type Props = { version: VersionHead; zone: string; own: boolean; later: number }
 

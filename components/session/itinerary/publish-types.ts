@@ -1,6 +1,6 @@
 import type { z } from "zod"
-import type { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
+import type { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 
 type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
 

@@ -1,6 +1,6 @@
+import type { SeatWay } from "@/lib/core/venues/rules/seat-name"
 import type { SeatMark as Mark } from "@/lib/session/itineraries/rules/mini-map"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
-import type { SeatWay } from "@/lib/core/venues/rules/seat-name"
 import type { OwnWords } from "./own-words"
 
 export type SeatView = {

@@ -5,10 +5,10 @@ import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
-import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
-import type { VersionStatus } from "@/lib/session/itineraries/rules/flow"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
+import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
+import type { VersionStatus } from "@/lib/session/itineraries/rules/flow"
 
 const TONES: Record<VersionStatus, Tone> = {
   PROPOSED: "amber",

@@ -1,6 +1,12 @@
-import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { DAY } from "@/lib/kernel/day-minutes"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { DAY } from "@/lib/kernel/day-minutes"
 import type { CarsPart, MeetingCar } from "./facts"
 import { dayIn } from "./rules/rides"
 

@@ -1,7 +1,7 @@
 import type { MessageKey } from "next-intl"
 import { z } from "zod"
-import type { Problem } from "@/lib/schedule/arrangement/schema"
 import type { Locale } from "@/lib/kernel/locale"
+import type { Problem } from "@/lib/schedule/arrangement/schema"
 import { readJson } from "../files/json"
 import { InputError } from "../input-error"
 import { overLimit, PROBLEM_LIMITS } from "./limits"

@@ -1,6 +1,6 @@
 import type { Say } from "next-intl"
-import type { ArrangeConflict, Arranged, Problem } from "@/lib/schedule/arrangement/schema"
 import { clockText } from "@/lib/kernel/day-minutes"
+import type { ArrangeConflict, Arranged, Problem } from "@/lib/schedule/arrangement/schema"
 import type { ProblemFile } from "./problem-file"
 
 /** `{"score":[hard,medium,soft],"assignments":[{"meeting":id,"start":grain,"room":room}]}`: ids as in the file. */

@@ -1,7 +1,7 @@
 import path from "node:path"
 import { Worker } from "node:worker_threads"
-import type { ArrangeConflict } from "@/lib/schedule/arrangement/schema"
 import { productRoot } from "@/lib/platform/root"
+import type { ArrangeConflict } from "@/lib/schedule/arrangement/schema"
 import type { LoopAsk, LoopNews } from "./loop"
 
 /** `trouble`: the meetings with a hard penalty. `conflict`: those that cannot be placed together; null when none were found in time. */

@@ -1,8 +1,8 @@
 import { parseArgs } from "node:util"
+import type { KindNames } from "@/lib/core/meetings/schema/kinds"
 import type { Locale } from "@/lib/kernel/locale"
 import { DEFAULT_LOCALE, isLocale } from "@/lib/kernel/locale"
 import { instantOf } from "@/lib/kernel/zoned"
-import type { KindNames } from "@/lib/core/meetings/schema/kinds"
 import { kindNamesOf } from "../files/kind-names"
 import { InputError } from "../input-error"
 

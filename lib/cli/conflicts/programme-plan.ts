@@ -1,5 +1,3 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import type {
   Fault,
   ProgrammeMeeting,
@@ -14,6 +12,8 @@ import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import { type KindNames, kindFromWords } from "@/lib/core/meetings/schema/kinds"
 import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { InputError } from "../input-error"
 import { personNamed, roomNamed } from "./own-names"
 import type { Rooms } from "./rooms-file"

@@ -1,10 +1,10 @@
-import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf, spanLabel, stampOf, weekdayLabel } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 
 /** What one entry of a file was read as. `line`: its line in the file, where the format has lines. */
 export type ReadAs = {

@@ -1,6 +1,6 @@
+import { workingDay } from "@/lib/core/office/rules/working-day"
 import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
 import { DEFAULT_ZONE, instantOf } from "@/lib/kernel/zoned"
-import { workingDay } from "@/lib/core/office/rules/working-day"
 import { must } from "./must"
 
 const TUESDAY = 2

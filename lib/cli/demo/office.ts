@@ -1,6 +1,6 @@
 import type { BodyKind } from "@/lib/core/directory/schema/body"
-import type { Role, UserActor } from "@/lib/kernel/actor"
 import type { Category } from "@/lib/core/people/schema"
+import type { Role, UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 
 /** What every part of the demo is given. */

@@ -1,3 +1,7 @@
+import { officeSettings } from "@/lib/core/office/schema"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
+import type { Role, UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import {
   appointmentAsk,
   type CreateBooking,
@@ -9,10 +13,6 @@ import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { createClosure } from "@/lib/schedule/bookings/store/closures"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { createSeries } from "@/lib/schedule/bookings/store/series"
-import type { Role, UserActor } from "@/lib/kernel/actor"
-import { officeSettings } from "@/lib/core/office/schema"
-import { updateOfficeSettings } from "@/lib/core/office/store/settings"
-import { db } from "@/lib/platform/db"
 import { must } from "./must"
 
 export const OFFICE_NAME = "云溪县人大常委会办公室"

@@ -1,7 +1,7 @@
+import { moveMeeting } from "@/lib/core/meetings/store/move"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
-import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { db } from "@/lib/platform/db"
 import { must } from "./must"
 import { REPAIRS } from "./repairs"

@@ -1,5 +1,5 @@
-import type { Actor } from "@/lib/kernel/actor"
 import type { MeetingKind } from "@/lib/core/meetings/schema/kinds"
+import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { must } from "./must"

@@ -1,7 +1,7 @@
 import { basename } from "node:path"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
 import { MAX_FILE_BYTES } from "@/lib/platform/xlsx/limits"
-import type { Table } from "@/lib/kernel/sheets/sheet"
 import { InputError } from "../input-error"
 import { bytesOf } from "./bytes"
 

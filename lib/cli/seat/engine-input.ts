@@ -1,5 +1,5 @@
-import type { SeatHallInput } from "@/lib/seating/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import type { SeatHallInput } from "@/lib/seating/schema"
 import type { PlanFile } from "./plan-file"
 
 type Ask = Pick<PlanFile, "roster" | "meeting" | "settings" | "customs" | "constraints"> & {

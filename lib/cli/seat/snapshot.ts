@@ -1,8 +1,8 @@
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
 import { groupKindOf } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
+import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { PlanFile } from "./plan-file"
 
 const HALL = "hall"

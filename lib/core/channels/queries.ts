@@ -1,6 +1,6 @@
+import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { CHANNEL_KINDS, channelSettings } from "@/lib/kernel/channels"
-import { mayEditOffice } from "@/lib/core/office/policy"
 import { lookupAllowance } from "@/lib/platform/channels/members"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"

@@ -1,13 +1,13 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { PresenceScope } from "@/lib/core/presence/rules/scope"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import type { Participant } from "@/lib/core/people/schema"
 import type { Tx } from "@/lib/platform/db"
-import type { Presence } from "@/lib/core/presence/rules/at-meeting"
-import type { PresenceScope } from "@/lib/core/presence/rules/scope"
 
 /** A person as a change names them. */
 export type Named = { readonly id: string; readonly name: string }

@@ -1,6 +1,6 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import type { Locale } from "@/lib/kernel/locale"
 import type { Category } from "@/lib/core/people/schema"
+import type { Locale } from "@/lib/kernel/locale"
 
 export type HandbookAsk = {
   readonly event: EventHead

@@ -1,9 +1,9 @@
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
-import type { UserActor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
 import type { MeetingPhase } from "@/lib/core/meeting-state/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
 
 export const MEETING_STAGES = ["before", "during", "after"] as const
 type MeetingStage = (typeof MEETING_STAGES)[number]

@@ -1,8 +1,8 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import type { MeetingState, TimedMeeting } from "@/lib/core/meeting-state/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Sentence } from "@/lib/kernel/sentence"
-import type { MeetingState, TimedMeeting } from "@/lib/core/meeting-state/schema"
 import type { Tx } from "@/lib/platform/db"
 
 export type MeetingNow = { readonly event: EventHead; readonly meeting: TimedMeeting; readonly now: Date }

@@ -9,15 +9,15 @@ export type Job = {
   readonly run: (now: Date) => Promise<unknown>
 }
 
-/** The answers to one question, by the name of the noun that gives each, in the order of list.ts. */
+/** The answers to one question, by the name of the noun that gives each, in the order of lib/workflows/nouns/list.ts. */
 export type ByNoun<Answer> = Readonly<Record<string, Answer>>
 
 /**
- * What a noun declares without a database. What needs one stands in the lists of answers/, one list for each question, so that a page
+ * What a noun declares without a database. What needs one stands in the lists of lib/workflows/nouns/answers/, one list for each question, so that a page
  * or a command carries only the answers that it asks for.
  */
 export type Noun = {
-  /** Its folder in lib/, and in tests/. Its messages are the file of the same name in camel case. */
+  /** Stored records and output carry it, so it never changes. Usually its folder's name, and in camel case that of its messages. */
   readonly name: string
 
   /** Its tables. The event file, erasure, anonymising and next year's copy are derived from them (lib/kernel/tables/). */

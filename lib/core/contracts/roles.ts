@@ -1,10 +1,10 @@
 import { z } from "zod"
+import type { Participant } from "@/lib/core/people/schema"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
-import type { Participant } from "@/lib/core/people/schema"
 import type { Tx } from "@/lib/platform/db"
-import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Absence, Answer, AnswerLine, Change, Named, Renaming, Responder, Told, Writing } from "./change"
 import { wordsOf } from "./words"
 

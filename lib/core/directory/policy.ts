@@ -1,6 +1,6 @@
 import { mayCreateEvent } from "@/lib/core/events/policy"
-import type { Actor } from "@/lib/kernel/actor"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
+import type { Actor } from "@/lib/kernel/actor"
 
 /** Who has a directory at all. What stands in it is decided body by body and event by event (lib/core/people/queries/joinable.ts). */
 export const mayOpenDirectory = (actor: Actor): boolean =>

@@ -1,7 +1,7 @@
 import type { Noun } from "@/lib/core/contracts/noun"
 import { ledgerTables } from "./tables"
 
-export const ledger = {
-  name: "ledger",
+export const holds = {
+  name: "holds",
   tables: ledgerTables,
 } satisfies Noun

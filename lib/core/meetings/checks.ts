@@ -5,13 +5,13 @@ import {
   type EventPart,
   hitForAll,
 } from "@/lib/core/findings/rules/details"
+import type { Participant } from "@/lib/core/people/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { itemsOf } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
-import type { Participant } from "@/lib/core/people/schema"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { numberedMeetings } from "./rules/ordinal"
 import { peopleOfItem, resolveNumbers } from "./rules/resolve"
 import { indexRoster } from "./rules/roster-index"

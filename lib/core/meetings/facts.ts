@@ -1,7 +1,7 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dated, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { inOfficeOrder } from "./rules/office-order"
 import { planOfRow } from "./rules/stored"
 import type { MeetingPlan } from "./schema"

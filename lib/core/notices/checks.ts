@@ -1,13 +1,19 @@
-import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { DAY } from "@/lib/kernel/day-minutes"
-import { dateOrNull, fromMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginningWithin, scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { lastDayOfNotice } from "@/lib/core/office/rules/deadline"
 import { judgeLeave } from "@/lib/core/presence/rules/leave-rules"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
+import { DAY } from "@/lib/kernel/day-minutes"
+import { dateOrNull, fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 
 /** A request for leave that is open or approved. Instants are ISO 8601. */
 type AskedLeave = Readonly<

@@ -1,9 +1,9 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { noticeSettings } from "@/lib/core/events/schema/notices"
-import { mailedInvitation } from "@/lib/kernel/invitation"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { answerFields } from "@/lib/core/presence/schema"
+import { mailedInvitation } from "@/lib/kernel/invitation"
 
 /** A mail in the outbox. Its text names the recipient's own page by a mark (rules/own-page.ts), never by its address. */
 export const mailPayload = z.object({

@@ -1,8 +1,8 @@
 import { isTownshipCongress } from "@/lib/core/events/rules/township"
 import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/core/findings/rules/details"
+import { lookAlikeNames } from "@/lib/core/names/rules/look-alike"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { whileSame } from "@/lib/kernel/recent"
-import { lookAlikeNames } from "@/lib/core/names/rules/look-alike"
 import type { Participant } from "./schema"
 
 /** What the checks need of people beyond the plan, by participation id. It holds no numbers or addresses. */

@@ -1,5 +1,5 @@
-import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import type { Noun } from "@/lib/core/contracts/noun"
+import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { peopleChecks } from "./checks"
 import { peopleFacts } from "./facts"
 import { RANKS_PATH } from "./rules/ranks-path"

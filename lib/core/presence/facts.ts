@@ -1,6 +1,6 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { Presence } from "./rules/at-meeting"
 import { presenceOfRows } from "./rules/stored"
 import type { presenceTables } from "./tables"

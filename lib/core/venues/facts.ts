@@ -1,6 +1,6 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { byId, rowAt, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { roomOfRow, travelOfRows } from "./rules/stored"
 import type { RoomDto, TravelMinutes } from "./schema"
 import type { venueTables } from "./tables"

@@ -1,7 +1,7 @@
+import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Webhook, WebhookDelivery } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
-import { mayEditOffice } from "@/lib/core/office/policy"
 import { db } from "@/lib/platform/db"
 import { unseal } from "@/lib/platform/sealed"
 

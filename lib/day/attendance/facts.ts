@@ -1,7 +1,7 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { PlanPart } from "@/lib/core/meetings/checks"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { PlanPart } from "@/lib/core/meetings/checks"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { DayFacts } from "./checks"
 import type { attendanceTables } from "./tables"
 

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import type { Interval } from "@/lib/kernel/interval"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 /** 带班领导, 值班员. */
 export const DUTY_ROLES = ["leader", "staff"] as const

@@ -1,10 +1,10 @@
 import type { DetailHit, EventPart, NowPart } from "@/lib/core/findings/rules/details"
 import { detailChecks, hitForAll } from "@/lib/core/findings/rules/details"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { beginningWithin } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import { incidentCourse, isDrillOverdue } from "./rules"
 import type { Contingency, TroubleFacts } from "./schema"
 

@@ -1,8 +1,8 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { TroubleFacts } from "./schema"
 import type { incidentTables } from "./tables"
 

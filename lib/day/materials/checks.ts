@@ -1,9 +1,15 @@
-import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { oncePer } from "@/lib/kernel/recent"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
+import { oncePer } from "@/lib/kernel/recent"
 import { meetingOf } from "./rules/audience"
 import { copyNumberText } from "./rules/copies"
 import { currentVersion, hasReached, isMissing, type Standing, standingOf } from "./rules/standing"

@@ -1,7 +1,7 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { givenTo, type MaterialFacts } from "./schema"
 import type { materialTables } from "./tables"
 

@@ -1,6 +1,6 @@
-import { mayKeepDoor } from "@/lib/day/attendance/policy"
 import { mayEditArea, mayRunEvent, maySeeEvent, mayTakeFiles } from "@/lib/core/events/policy"
 import type { Membership } from "@/lib/core/events/schema"
+import { mayKeepDoor } from "@/lib/day/attendance/policy"
 import type { Actor } from "@/lib/kernel/actor"
 
 /** The list of papers, with who holds which: everybody of the event but door staff. */

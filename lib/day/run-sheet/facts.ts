@@ -1,6 +1,6 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { printedMarks, runContent, type StoredSheet } from "./schema"
 import type { runSheetTables } from "./tables"
 

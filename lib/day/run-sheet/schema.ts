@@ -1,10 +1,10 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
-import type { DutyRole } from "@/lib/day/duty/schema"
 import { idInput } from "@/lib/core/events/schema"
+import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import type { DutyRole } from "@/lib/day/duty/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 import { CREW_POSTS, MOST_PRESSES, PRESS_KINDS, RUN_PAPERS, SCRIPT_TEMPLATES, type STAGE_NOTES } from "./schema/choices"
 
@@ -164,3 +164,6 @@ export type LiveNews = {
   readonly marks?: readonly RunPress[]
   readonly toCall?: readonly string[]
 }
+
+/** The buses that start back together, `after` minutes after the planned end of a meeting. `title`: their names. */
+export type WaitingBuses = { readonly title: string; readonly after: number; readonly leaderIds: readonly string[] }

@@ -1,5 +1,5 @@
-import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import type { Membership } from "@/lib/core/events/schema"
+import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import type { Actor } from "@/lib/kernel/actor"
 
 /** Count sheets are typed twice, so checkers may type them too. */

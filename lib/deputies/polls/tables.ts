@@ -1,3 +1,4 @@
+import { BALLOT_COLOURS, ELECTION_STATES } from "@/lib/day/votes/schema/election"
 import {
   account,
   asStored,
@@ -12,7 +13,6 @@ import {
   prose,
 } from "@/lib/kernel/tables/columns"
 import { recordTable } from "@/lib/kernel/tables/table"
-import { BALLOT_COLOURS, ELECTION_STATES } from "@/lib/day/votes/schema/election"
 import { POLL_KINDS, pollBoxCount, pollSetup } from "./schema/poll"
 
 export const pollTables = {

@@ -1,7 +1,7 @@
-import { mayBook } from "@/lib/schedule/bookings/policy"
 import { mayCreateEvent, mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import type { Membership } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { mayBook } from "@/lib/schedule/bookings/policy"
 
 /** Administrators and organisers name the neighbours, and decide what is shared with them and read from them. */
 export const mayKeepNeighbours = (actor: Actor): boolean => mayCreateEvent(actor)

@@ -1,5 +1,5 @@
-import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPhase } from "@/lib/core/meeting-state/schema"
+import type { Interval } from "@/lib/kernel/interval"
 
 export type LobbyLine = Interval & {
   readonly id: string

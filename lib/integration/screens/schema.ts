@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { CARD_GROUNDS } from "@/lib/session/documents/schema"
 import { idInput } from "@/lib/core/events/schema"
+import { CARD_GROUNDS } from "@/lib/session/documents/schema"
 
 export const MOST_SCREENS = 100
 /** The sides of a name card's picture. */

@@ -1,10 +1,16 @@
-import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { overlaps } from "@/lib/kernel/interval"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { overlaps } from "@/lib/kernel/interval"
 import type { BusPart } from "./facts"
 import { staysAway, unsent } from "./rules/pick-ups"
 import { isAtNight } from "./rules/read-arrival"

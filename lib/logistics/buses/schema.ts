@@ -1,8 +1,8 @@
-import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { Arrival, ReceiptArrival } from "./schema/arrival"
 
 /** To the meeting, and back from it. */
@@ -86,9 +86,6 @@ export type Ride = Interval & {
   readonly start: string
   readonly end: string
 }
-
-/** The buses that start back together, `after` minutes after the planned end of a meeting. `title`: their names. */
-export type WaitingBuses = { readonly title: string; readonly after: number; readonly leaderIds: readonly string[] }
 
 export type BusFacts = BusPlan & {
   readonly hotels: BusContext["hotels"]

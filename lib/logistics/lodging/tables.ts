@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { CATEGORIES, SEXES } from "@/lib/core/people/schema/fields"
 import { MOST_FEN } from "@/lib/kernel/money"
 import {
   cascading,
@@ -17,7 +18,6 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { planTable, recordTable } from "@/lib/kernel/tables/table"
-import { CATEGORIES, SEXES } from "@/lib/core/people/schema/fields"
 import { MOST_BEDS } from "./schema"
 
 const someDay = day(z.iso.date())

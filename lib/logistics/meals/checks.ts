@@ -1,7 +1,7 @@
 import { type DetailHit, detailChecks, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { overlaps } from "@/lib/kernel/interval"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { overlaps } from "@/lib/kernel/interval"
 import type { StageFacts } from "@/lib/seating/checks"
 import type { MealPart } from "./facts"
 import { orderState, ordersDue, servingsOf } from "./rules/orders"

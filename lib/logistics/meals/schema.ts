@@ -1,6 +1,6 @@
 import { z } from "zod"
-import type { Interval } from "@/lib/kernel/interval"
 import type { Category } from "@/lib/core/people/schema"
+import type { Interval } from "@/lib/kernel/interval"
 
 /** 自助餐, 桌餐, 盒饭. */
 export const MEAL_STYLES = ["buffet", "tables", "packed"] as const

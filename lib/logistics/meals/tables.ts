@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { CATEGORIES } from "@/lib/core/people/schema"
 import {
   cascading,
   choice,
@@ -17,7 +18,6 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { planTable, recordTable } from "@/lib/kernel/tables/table"
-import { CATEGORIES } from "@/lib/core/people/schema"
 import { orderWithout } from "./rules/erased"
 import { AUDIENCES, diners, MEAL_CHOICES, MEAL_STYLES } from "./schema"
 

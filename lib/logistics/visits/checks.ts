@@ -1,8 +1,14 @@
-import { isForbiddenExpense } from "@/lib/logistics/costs/rules/forbidden"
-import { type DetailHit, detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import { fromMinutes, overlaps } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
+import { isForbiddenExpense } from "@/lib/logistics/costs/rules/forbidden"
 import { outgrewApproval } from "./rules/approval"
 import { hostsAt, type MealStop, mealsAmong, mostHostsAtTable, standardFen } from "./rules/meals"
 import type { Visit, VisitPart } from "./schema"

@@ -1,6 +1,6 @@
-import { mayBook } from "@/lib/schedule/bookings/policy"
 import { mayReadOfficeDuty } from "@/lib/core/events/policy"
 import type { Actor, Role } from "@/lib/kernel/actor"
+import { mayBook } from "@/lib/schedule/bookings/policy"
 
 /** Whoever may book a room may receive guests. A visit is then run by its members, like any event. */
 export const mayCreateVisits = (actor: Actor): boolean => mayBook(actor)

@@ -1,7 +1,7 @@
-import type { CostLine } from "@/lib/logistics/costs/schema"
-import type { Interval } from "@/lib/kernel/interval"
-import type { Lodged } from "@/lib/logistics/lodging/rules/nights"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Interval } from "@/lib/kernel/interval"
+import type { CostLine } from "@/lib/logistics/costs/schema"
+import type { Lodged } from "@/lib/logistics/lodging/rules/nights"
 
 /** 公务接待, and 视察 by the congress's own deputies. */
 export const VISIT_KINDS = ["reception", "inspection"] as const

@@ -1,7 +1,7 @@
 import { parse } from "csv-parse/sync"
 import type { FileNote } from "@/lib/kernel/file-note"
-import { cellText } from "@/lib/kernel/when/plain"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { cellText } from "@/lib/kernel/when/plain"
 import { checkPlace, checkText } from "./limits"
 import { spacedRows } from "./spaced"
 

@@ -1,6 +1,6 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { storable } from "@/lib/kernel/storable"
 import { type Cell, cellName, isFormula, type Table } from "@/lib/kernel/sheets/sheet"
+import { storable } from "@/lib/kernel/storable"
 
 const storableCell = (cell: Cell): Cell => {
   if (typeof cell === "string") return storable(cell)

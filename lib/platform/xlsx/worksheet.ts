@@ -1,6 +1,6 @@
+import { type Area, type Cell, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
 import { cellText } from "@/lib/kernel/when/plain"
 import { serialText } from "@/lib/kernel/when/serial"
-import { type Area, type Cell, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
 import { type Allowance, MAX_COLUMNS, unreadable } from "./limits"
 import { SheetCells } from "./sheet-cells"
 import type { Workbook } from "./workbook"

@@ -1,10 +1,10 @@
 import type { MealTime } from "@/lib/core/events/schema"
-import type { Severity, SeverityChoice } from "@/lib/kernel/severity"
 import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
 import type { OwnDays } from "@/lib/core/office/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { PlainSaid } from "@/lib/core/presence/rules/plain"
 import type { RoomDto, TravelMinutes } from "@/lib/core/venues/schema"
+import type { Severity, SeverityChoice } from "@/lib/kernel/severity"
 
 const SUBJECT_KINDS = ["ROOM", "PERSON", "CAR", "BED"] as const
 type SubjectKind = (typeof SUBJECT_KINDS)[number]

@@ -1,6 +1,6 @@
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SeatingFacts } from "../facts"
 

@@ -1,12 +1,12 @@
-import { Recent } from "@/lib/kernel/recent"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
-import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { findSeats } from "@/lib/core/venues/rules/find-seats"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import type { Seat } from "@/lib/core/venues/schema"
+import { Recent } from "@/lib/kernel/recent"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 
 export const order = 10
 

@@ -1,11 +1,11 @@
-import type { Prisma } from "@/lib/generated/prisma/client"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
-import { db, type Tx } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { db, type Tx } from "@/lib/platform/db"
 import { type SeatingSituation, situationsOf } from "../rules/situation"
 import { type ReasonsOf, storedSeats } from "./stored-seats"
 

@@ -1,9 +1,9 @@
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
-import type { Actor } from "@/lib/kernel/actor"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
-import { db } from "@/lib/platform/db"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { seatingSituations } from "./situation"
 
 /** With more people, names in a picture beside a page cannot be read. */

@@ -1,5 +1,5 @@
-import type { Tx } from "@/lib/platform/db"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
+import type { Tx } from "@/lib/platform/db"
 import type { StageFacts } from "../checks"
 import type { SeatingSituation } from "../rules/situation"
 import { stagesOf } from "../rules/stages"

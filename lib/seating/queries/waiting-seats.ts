@@ -1,14 +1,14 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { listed } from "@/lib/kernel/listed"
-import { dayOf } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
-import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, partOfSpan } from "@/lib/core/presence/rules/scope"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import { dayOf } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 
 type Seated = { eventId: string; who: string; name: string; meetingId: string; title: string; startsAt: Date }
 

@@ -1,5 +1,5 @@
-import { eventIn } from "@/lib/core/events/queries/current"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { eventIn } from "@/lib/core/events/queries/current"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayDecideRelease } from "../policy"

@@ -1,6 +1,6 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { SeatGiven, SeatHold, SeatingNote, SeatTaken } from "../schema"
 import { blockOf } from "./constraints/breaches"
 import { hallIndex } from "./constraints/hall-index"

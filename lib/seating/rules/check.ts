@@ -1,5 +1,5 @@
-import { byGravity } from "@/lib/kernel/severity"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { byGravity } from "@/lib/kernel/severity"
 import type { SeatingFinding } from "../schema"
 import type { PlanToCheck, SeatedPerson } from "../schema/plan-to-check"
 import { checkAround } from "./around/check-around"

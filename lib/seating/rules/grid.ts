@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 
 /**
  * A seat with its position: `row` from the front of its section, `column` from the left. `number`: its index in

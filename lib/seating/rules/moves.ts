@@ -1,6 +1,6 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { Seat } from "@/lib/core/venues/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { SeatingSeat, SeatMove } from "../schema"
 import type { MoveRefusal } from "../schema/refusals"
 

@@ -1,6 +1,6 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
 import type { Seat } from "@/lib/core/venues/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { PlaceIndex, PlaceRefusal } from "../schema/placing"
 
 /** The seats of a row in order: along the row, or around the table from its first chair. */

@@ -1,6 +1,6 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { SeatingSeat, SeatMove } from "../schema"
 import type { PlaceIndex, PlaceRefusal } from "../schema/placing"
 import { goalsAtTable, inSittingOrder, seatsFrom } from "./placing-tables"

@@ -1,6 +1,6 @@
-import { packTables, unpackTables } from "@/lib/kernel/packed"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { packTables, unpackTables } from "@/lib/kernel/packed"
 import type { SeatingPerson, SeatingPlanDto, SeatingSeat, SeatReason, SeatTaken } from "../schema"
 import type { ConstraintsDto } from "../schema/constraints-page"
 import { withClosed } from "./closed-seats"

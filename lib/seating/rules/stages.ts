@@ -1,6 +1,6 @@
-import { toMinutes } from "@/lib/kernel/interval"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { StageFacts } from "../checks"
 import { besideHoles } from "./holes"
 import type { SeatingSituation } from "./situation"

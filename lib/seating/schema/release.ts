@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { Newest } from "@/lib/kernel/frozen"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Newest } from "@/lib/kernel/frozen"
 import type { SeatParts } from "."
 import type { releaseFormat } from "./release-format"
 

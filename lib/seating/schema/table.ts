@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { ListValue } from "@/lib/kernel/sentence"
 import type { Category } from "@/lib/core/people/schema"
+import type { ListValue } from "@/lib/kernel/sentence"
 import type { TableWeight } from "./table-search"
 
 export const DIETS = ["halal", "vegetarian"] as const

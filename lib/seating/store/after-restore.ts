@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { deletedFrom } from "@/lib/core/undo-steps/schema/removed"
 import type { AfterRestore } from "@/lib/core/undo-steps/store/turn"
 import { lostSeats } from "@/lib/core/venues/rules/lost-seats"
 import { storedHall } from "@/lib/core/venues/rules/stored"
+import { groupedBy } from "@/lib/kernel/grouped"
 
 const keptSeats = z.array(z.object({ id: z.string(), planId: z.string(), seatId: z.string() }))
 

@@ -1,6 +1,6 @@
+import { setRanks } from "@/lib/core/people/store/ranks"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { setRanks } from "@/lib/core/people/store/ranks"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { changeInput } from "../queries/change"
 import { attendingOf } from "../rules/attending"

@@ -1,6 +1,6 @@
 import type { Translator } from "next-intl"
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 /** What a calendar was last sent about one meeting. */
 export type InvitationState = {
   readonly sequence: number

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { Newest } from "@/lib/kernel/frozen"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
+import type { Newest } from "@/lib/kernel/frozen"
 import type { changesFormat, entriesFormat } from "./schema/itinerary"
 import type { planFormat } from "./schema/plan"
 

@@ -1,5 +1,5 @@
-import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import type { Noun } from "@/lib/core/contracts/noun"
+import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { letterChecks } from "./checks"
 import { letterFacts } from "./facts"
 import { letterTables } from "./tables"

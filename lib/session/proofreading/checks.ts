@@ -1,7 +1,7 @@
 import { type DetailHit, detailChecks, type EventPart, hitForAll } from "@/lib/core/findings/rules/details"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
-import { oncePer } from "@/lib/kernel/recent"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { oncePer } from "@/lib/kernel/recent"
 import { comparedHeadcounts, comparedSalutations } from "./rules/audience"
 import { bannerSlips, blankSlips, comparedPlaces, ordinalSlips } from "./rules/facts"
 import { mistakes, nameSlips, type TextSlip } from "./rules/names"

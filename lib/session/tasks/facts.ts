@@ -1,6 +1,6 @@
+import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { soonestFirst } from "./rules/order"
 import type { TaskRecord } from "./schema"
 import type { taskTables } from "./tables"

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { idInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { MOST_LEAD_MINUTES, TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
 
 /** NOTICE 会议通知, MATERIALS 材料分发, NAME_CARDS 桌牌摆放: the key tasks of every plenary. */

@@ -3,7 +3,8 @@ import { unitChecks } from "./checks"
 import { unitFacts } from "./facts"
 import { unitTables } from "./tables"
 
-export const units = {
+export const unitReceipts = {
+  // Findings and the records of late changes carry this name.
   name: "units",
   tables: unitTables,
   checks: [unitChecks],

@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { idInput } from "@/lib/core/events/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Standing } from "@/lib/core/presence/rules/answer"
 import { answerFields } from "@/lib/core/presence/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 
 const words = (most: number) => z.string().trim().max(most).default("")

@@ -1,6 +1,6 @@
 import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
-import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { cardsOf } from "../rules/cards"
 import { apartFrom, type RoundLine } from "../rules/lines"

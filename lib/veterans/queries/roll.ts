@@ -1,10 +1,10 @@
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { keptBodies } from "@/lib/core/people/queries/joinable"
+import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
-import { keptBodies } from "@/lib/core/people/queries/joinable"
-import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import { ROLL_ID, type Veteran, veteranDetails } from "../schema/veteran"
 

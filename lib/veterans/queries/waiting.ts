@@ -1,7 +1,7 @@
+import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
 import { listed } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { teamsWithStaleRoute } from "../rules/cards"

@@ -1,13 +1,13 @@
+import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { dayWords } from "../rules/day-words"
 import type { Veteran } from "../schema/veteran"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import type { OpenRoll } from "./open"
 
 /** Tells each responsible person who was still to call on a veteran that they have died, or that this was a mistake. */

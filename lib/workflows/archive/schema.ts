@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { PAPER_KINDS, type PaperKind } from "@/lib/core/contracts/archive"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 
 /** 永久, 30年, 10年. */
 export const RETENTIONS = ["permanent", "thirty", "ten"] as const

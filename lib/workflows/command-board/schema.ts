@@ -1,7 +1,7 @@
-import type { DutyRole } from "@/lib/day/duty/schema"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
-import type { Interval } from "@/lib/kernel/interval"
 import type { ShownPhase } from "@/lib/core/meeting-state/rules"
+import type { DutyRole } from "@/lib/day/duty/schema"
+import type { Interval } from "@/lib/kernel/interval"
 /** A meeting of the published version. Instants are minutes since the epoch. */
 export type BoardMeeting = Interval & {
   readonly id: string

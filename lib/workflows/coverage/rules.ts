@@ -1,9 +1,9 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Cover, Covered } from "@/lib/core/contracts/coverage"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { groupedBy } from "@/lib/kernel/grouped"
 
 export type PersonCover = { readonly person: Participant; readonly covers: readonly Cover[] }
 export type GroupCover = {

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import type { Holiday } from "@/lib/core/office/schema"
 import type { DayKind, DutyRole } from "@/lib/day/duty/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import type { Holiday } from "@/lib/core/office/schema"
 
 /** A notice has less than a thousand characters. The rest is room for the page around it. */
 export const LONGEST_NOTICE = 10_000

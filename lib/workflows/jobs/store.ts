@@ -1,6 +1,6 @@
-import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { clock } from "@/lib/platform/clock"
 import { repeat } from "@/lib/platform/repeat"
+import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { jobs as retention } from "@/lib/workflows/privacy/store/jobs"
 
 /** Starts the repeated work of all nouns in this process. Retention erases from all nouns, so it is not in their list. */

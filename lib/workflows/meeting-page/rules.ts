@@ -1,8 +1,8 @@
+import { MEETING_STAGES, type MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import type { Finding } from "@/lib/core/findings/schema"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
-import { MEETING_STAGES, type MeetingLine } from "@/lib/core/contracts/meeting-lines"
-import { isRed, type ReadinessCell } from "@/lib/workflows/readiness/rules/board"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
+import { isRed, type ReadinessCell } from "@/lib/workflows/readiness/rules/board"
 
 /** What the readiness board and the tasks know of one area of a meeting. */
 export type AreaWork = Pick<ReadinessCell, "area" | "ownerId" | "findings"> & { readonly tasks: readonly TaskRecord[] }

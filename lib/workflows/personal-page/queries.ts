@@ -1,12 +1,12 @@
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { OWN_STATE } from "@/lib/session/itineraries/queries/own-state"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
-import type { PersonNow } from "@/lib/core/contracts/person-lines"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
+import { OWN_STATE } from "@/lib/session/itineraries/queries/own-state"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
+import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
 import type { NounLine } from "./rules"
 
 /** SQL: a JSON list with the rows of each noun. */
@@ -31,7 +31,7 @@ export const ownPageState = async (token: string): Promise<string | undefined> =
   (await stateOfLink(db(), linkTokenHash(token)))?.state
 
 /** The lines of all nouns for one person. Callers check permissions. */
-export async function linesOfPerson(known: Omit<PersonNow, "plan">): Promise<NounLine[]> {
+export async function linesOfPerson(known: Omit<PublishedNow, "plan">): Promise<NounLine[]> {
   const person = { ...known, plan: (await latestPublished(db(), known.eventId))?.snapshot ?? null }
   const [found] = await db().$queryRaw<{ rows: unknown[] }[]>`
     ${PREPARED} SELECT ${rowsOf(new Date(person.now * 60_000))} AS rows

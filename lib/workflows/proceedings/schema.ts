@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { clockTime, idInput } from "@/lib/core/events/schema"
-import type { Zone } from "@/lib/kernel/zoned"
 import type { MeetingState, TimedMeeting } from "@/lib/core/meeting-state/schema"
+import type { Zone } from "@/lib/kernel/zoned"
 
 export const stillOpenAsk = z.object({ eventId: idInput, meetingId: idInput })
 

@@ -1,10 +1,10 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import type { Membership } from "@/lib/core/events/schema"
 import type { Mend } from "@/lib/core/findings/schema"
-import type { Actor } from "@/lib/kernel/actor"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import { mayEditWordings } from "@/lib/session/proofreading/policy"
 import { mayCallSteps } from "@/lib/day/run-sheet/policy"
+import type { Actor } from "@/lib/kernel/actor"
+import { mayEditWordings } from "@/lib/session/proofreading/policy"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 
 /** Who may take each kind of mend: whoever may make the same change by hand. */

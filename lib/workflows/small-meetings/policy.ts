@@ -1,5 +1,5 @@
-import { mayBook } from "@/lib/schedule/bookings/policy"
 import type { Actor, Role } from "@/lib/kernel/actor"
+import { mayBook } from "@/lib/schedule/bookings/policy"
 
 /** Whoever may book a room may hold a meeting in it, and add a room that is missing. */
 export const mayHoldMeetings = (actor: Actor): boolean => mayBook(actor)

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { PlanStep } from "@/lib/seating/rules/steps"
 import type { StepArea, Undoable } from "@/lib/core/undo-steps/schema"
+import type { PlanStep } from "@/lib/seating/rules/steps"
 
 /** `redo`: makes a step again that was taken back. `anyway`: also when some of the removed rows cannot come back. */
 export const turnStepAsk = z.object({

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 
 /** The levels of the tree, from the top. */
 export const SPANS = ["year", "quarter", "month", "week", "day"] as const

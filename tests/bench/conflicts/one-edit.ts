@@ -1,6 +1,6 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { type EditPlace, editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, person, planOf, room } from "../../rules/schedule/conflicts/plans"
 import { randomOf } from "../../support/random"
 import type { BenchLine } from "../line"

@@ -1,5 +1,5 @@
-import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { loadDemo } from "@/lib/cli/demo-data"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { prepared } from "../prepared"

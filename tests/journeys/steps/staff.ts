@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core"
-import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { OPERATOR } from "@/lib/cli/account"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { closeDb } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { openPage, PHONE } from "@/tests/support/browser"

@@ -3,10 +3,10 @@ import { createElement } from "react"
 import { renderToStaticMarkup } from "react-dom/server"
 import { describe, expect, it } from "vitest"
 import { useRefusalWords } from "@/components/ui/refusal-words"
-import { FINDING_KINDS } from "@/lib/schedule/conflicts/schema"
 import { LOCALES } from "@/lib/kernel/locale"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { messagesOf, wordsFor } from "@/lib/platform/messages"
+import { FINDING_KINDS } from "@/lib/schedule/conflicts/schema"
 
 const Said = ({ refusal }: { refusal: Refusal }) => useRefusalWords()(refusal)
 

@@ -1,8 +1,8 @@
-import { readdirSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { affectedTests } from "@/tests/support/select/affected"
 import { testsAskedFor } from "@/tests/support/select/asked"
-import { nounOf } from "@/tests/support/select/test-files"
+import { areaOf, nounOf } from "@/tests/support/select/test-files"
 
 const TREE = {
   "lib/day/duty/rules.ts": "",
@@ -43,16 +43,37 @@ test("a noun's name runs its rules and stores, its journeys if asked, and no oth
   const asked = testsAskedFor(["duty", "--journeys"])
   expect(testsAskedFor(["duty"])).toEqual({ ...asked, journeys: [] })
   for (const project of ["rules", "store", "journeys"])
-    expect(new Set(asked[project].map((file) => file.split("/", 3).join("/")))).toEqual(
-      new Set([`tests/${project}/duty`]),
+    expect(new Set(asked[project].map((file) => file.split("/", 4).join("/")))).toEqual(
+      new Set([`tests/${project}/day/duty`]),
     )
   expect(testsAskedFor(["dutty"]).refusal).toMatch(/no tests of dutty[\s\S]* duty /)
 })
 
-test("every test is filed under a folder of lib, or under app, messages or releases", () => {
-  const folders = [...readdirSync("lib"), "app", "messages", "releases"]
+test("an area's name runs the tests of all its nouns", () => {
+  expect(new Set(testsAskedFor(["cars"]).store.map(nounOf))).toEqual(new Set(["cars", "car-accounts"]))
+})
+
+test("a change of any one rule of meals runs their own tests, and at most 25 files of stores and 10 of journeys", () => {
+  const files = ["app", "bin", "components", "lib", "tests"].flatMap((folder) =>
+    readdirSync(folder, { recursive: true })
+      .map((file) => `${folder}/${file}`)
+      .filter((file) => /\.(?:tsx?|mjs)$/.test(file) && !file.startsWith("lib/generated/")),
+  )
+  const texts = new Map(files.map((file) => [file, readFileSync(file, "utf8")]))
+  const rules = files.filter((file) => file.startsWith("lib/logistics/meals/rules/"))
+  expect(rules.length).toBeGreaterThan(2)
+  const tests = affectedTests(rules, files, (file) => texts.get(file))
+  expect(tests).toEqual(expect.arrayContaining(testsAskedFor(["meals"]).store))
+  expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(25)
+  expect(tests.filter((file) => file.startsWith("tests/journeys/")).length).toBeLessThanOrEqual(10)
+})
+
+test("every test is filed under a noun of its area, or under app, messages or releases", () => {
+  const isFiled = (file) =>
+    ["app", "messages", "releases"].includes(areaOf(file)) ||
+    (areaOf(file) && [areaOf(file), ...readdirSync(`lib/${areaOf(file)}`)].includes(nounOf(file)))
   const stray = Object.values(testsAskedFor([]))
     .flat()
-    .filter((file) => !folders.includes(nounOf(file)))
+    .filter((file) => !isFiled(file))
   expect(stray).toEqual(["tests/architecture.test.ts"])
 })

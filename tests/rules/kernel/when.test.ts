@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
 import { clockText } from "@/lib/kernel/day-minutes"
+import type { Cell } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { spansOf } from "@/lib/kernel/when/clock"
 import { daysOf } from "@/lib/kernel/when/days"
 import type { Half } from "@/lib/kernel/when/tokens"
-import type { Cell } from "@/lib/kernel/sheets/sheet"
-import { whenReader } from "@/lib/kernel/sheets/time-cells"
 
 const read = whenReader()
 const ASK = { near: "2027-03-01", last: "2027-03-04", first: null }

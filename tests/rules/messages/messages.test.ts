@@ -2,19 +2,20 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { IntlMessageFormat } from "intl-messageformat"
 import { describe, expect, it } from "vitest"
-import { CARD_FORMATS, DOCUMENT_KINDS } from "@/lib/session/documents/schema"
 import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
-import { LOCALES } from "@/lib/kernel/locale"
 import { CATEGORIES, FIELD_NAMES, type FieldName, fieldOf } from "@/lib/core/people/schema/fields"
-import { messagesOf } from "@/lib/platform/messages"
 import { ROOM_FIELDS, TRAVEL_FIELDS } from "@/lib/core/venues/rules/import/fields"
+import { LOCALES } from "@/lib/kernel/locale"
+import { messagesOf } from "@/lib/platform/messages"
+import { CARD_FORMATS, DOCUMENT_KINDS } from "@/lib/session/documents/schema"
 
 const root = path.resolve(import.meta.dirname, "../../..")
 /** The words all other languages are held against. */
 const SOURCE = "zh-CN"
 type Words = { [key: string]: string | Words }
 
-const namespaces = readdirSync(path.join(root, "messages", SOURCE)).filter((file) => file.endsWith(".json"))
+const filesOf = (locale) => readdirSync(path.join(root, "messages", locale), { recursive: true }).sort()
+const namespaces = filesOf(SOURCE).filter((file) => file.endsWith(".json"))
 const read = (locale: string, file: string): Words =>
   JSON.parse(readFileSync(path.join(root, "messages", locale, file), "utf8"))
 const flat = (words: Words, prefix = ""): [string, string][] =>
@@ -63,9 +64,7 @@ it("every language has a folder of words, and every folder is a language", () =>
   const folders = readdirSync(path.join(root, "messages"), { withFileTypes: true }).filter((one) => one.isDirectory())
   expect(folders.map(({ name }) => name).sort()).toEqual([...LOCALES].sort())
   for (const locale of others) {
-    expect(readdirSync(path.join(root, "messages", locale)).sort()).toEqual(
-      readdirSync(path.join(root, "messages", SOURCE)).sort(),
-    )
+    expect(filesOf(locale)).toEqual(filesOf(SOURCE))
   }
 })
 
@@ -106,7 +105,7 @@ it.each([
   ["categories a meeting is for", "meetings", CATEGORIES.map((category) => `scopes.CATEGORY.${category}`)],
   ["categories of people", "seating", CATEGORIES.map((category) => `category.${category}`)],
 ] as const)("codes that come from data have words: %s", (_, namespace, keys) => {
-  const known = new Set(flat(read(SOURCE, `${namespace}.json`)).map(([key]) => key))
+  const known = new Set(flat(messagesOf(SOURCE)[namespace] as Words).map(([key]) => key))
   expect(keys.length).toBeGreaterThan(0)
   expect(keys.filter((key) => !known.has(key))).toEqual([])
 })

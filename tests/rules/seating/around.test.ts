@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest"
 import type { Participant } from "@/lib/core/people/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription, HallSection } from "@/lib/core/venues/schema"
 import { tableRoom } from "@/lib/seating/rules/around/sides"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { defaultConstraints } from "@/lib/seating/rules/constraints/defaults"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { seatingSettings } from "@/lib/seating/schema"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import type { HallDescription, HallSection } from "@/lib/core/venues/schema"
 import { person } from "@/tests/support/paper-plan"
 
 const CUSTOMS = { evenRule: "E1", twoPersonRule: "sameAsEven", strokeRule: "name", strokeTie: "structure" } as const

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest"
-import { longestRising } from "@/lib/kernel/rising"
 import type { Participant } from "@/lib/core/people/schema"
+import { longestRising } from "@/lib/kernel/rising"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import type { SeatTaken } from "@/lib/seating/schema"

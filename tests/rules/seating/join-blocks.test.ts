@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { hallIndex, partsOf } from "@/lib/seating/rules/constraints/hall-index"
 import { sectionGrids } from "@/lib/seating/rules/grid"
 import { joinBlocks } from "@/lib/seating/rules/join-blocks"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import type { ZonePlace } from "@/lib/seating/rules/section-plan"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { randomOf } from "@/tests/support/random"
 import { ask, person } from "./sample"
 

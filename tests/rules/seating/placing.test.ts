@@ -1,4 +1,6 @@
 import { describe, expect, it, test } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription } from "@/lib/core/venues/schema"
 import { keptStep, turnedStep } from "@/lib/seating/rules/kept-step"
 import { decideMoves } from "@/lib/seating/rules/moves"
 import { planInOtherHall } from "@/lib/seating/rules/other-hall"
@@ -7,8 +9,6 @@ import { comparePlans } from "@/lib/seating/rules/plan-differences"
 import { afterStep, isEmptyStep, type PlanStep } from "@/lib/seating/rules/steps"
 import type { SeatingSeat } from "@/lib/seating/schema"
 import type { PlaceIndex } from "@/lib/seating/schema/placing"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import type { HallDescription } from "@/lib/core/venues/schema"
 
 /** A stage of three; five rows of 3 + aisle + 3, the last one shorter, one seat out of use. */
 const description: HallDescription = {

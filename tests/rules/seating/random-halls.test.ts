@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { CATEGORIES, type Participant } from "@/lib/core/people/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallDescription, Seat } from "@/lib/core/venues/schema"
 import { hallIndex, partsOf } from "@/lib/seating/rules/constraints/hall-index"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { seatingSettings } from "@/lib/seating/schema"
 import { DEPUTY_LAYOUTS, FILLING_ORDERS } from "@/lib/seating/schema/orders"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import type { HallDescription, Seat } from "@/lib/core/venues/schema"
 import { randomOf } from "@/tests/support/random"
 import { ask, person } from "./sample"
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
 import { EVEN_RULES } from "@/lib/core/events/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import { rostrumOrder, stageView } from "@/lib/seating/rules/rostrum"
 import { rostrumSeats } from "@/lib/seating/rules/rostrum-seats"
-import type { Seat } from "@/lib/core/venues/schema"
 
 const same = "sameAsEven" as const
 

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import ExcelJS from "exceljs"
 import type { Category, Participant } from "@/lib/core/people/schema"
-import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { type HallGeometry, hallDescription } from "@/lib/core/venues/schema"
+import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import { person } from "@/tests/support/plain"
 
 const FOLDER = join(import.meta.dirname, "../../../prisma/sample/county-session")

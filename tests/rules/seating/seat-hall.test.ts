@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { hallIndex, partsOf } from "@/lib/seating/rules/constraints/hall-index"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import { FILLING_ORDERS } from "@/lib/seating/schema/orders"
-import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { ask, customs, person, sampleHall, sampleRoster } from "./sample"
 
 const hall = sampleHall()

@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from "vitest"
 import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { defaultConstraints } from "@/lib/seating/rules/constraints/defaults"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import { constraint } from "@/lib/seating/schema/constraint"
-import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { ask, customs, sampleHall, sampleRoster } from "./sample"
 
 const hall = sampleHall()

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
-import { seatHall } from "@/lib/seating/rules/seat-hall"
-import { seatingSettings } from "@/lib/seating/schema"
-import { constraint } from "@/lib/seating/schema/constraint"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import { seatHall } from "@/lib/seating/rules/seat-hall"
+import { seatingSettings } from "@/lib/seating/schema"
+import { constraint } from "@/lib/seating/schema/constraint"
 import { person } from "@/tests/support/paper-plan"
 
 const banquet: HallDescription = {

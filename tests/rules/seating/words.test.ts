@@ -91,7 +91,7 @@ const findings: SeatingFinding[] = [
 ]
 
 const wordsOf = (locale: Locale) => {
-  const file = join(import.meta.dirname, `../../../messages/${locale}/seating.json`)
+  const file = join(import.meta.dirname, `../../../messages/${locale}/seating/seating.json`)
   const fail = (error: Error): never => {
     throw error
   }

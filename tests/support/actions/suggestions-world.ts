@@ -1,5 +1,5 @@
-import { db } from "@/lib/platform/db"
 import { enterItems } from "@/lib/deputies/suggestions/store/enter"
+import { db } from "@/lib/platform/db"
 
 const id = (n: number): string => `00000000-0000-7000-8000-${String(5400 + n).padStart(12, "0")}`
 

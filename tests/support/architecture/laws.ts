@@ -1,3 +1,4 @@
+import { NEEDS } from "./areas"
 import { functionsOf, unexplainedProps } from "./functions"
 import { vagueNames } from "./names"
 import { secondCopies } from "./one-home"
@@ -30,30 +31,28 @@ const eachImport = (
 
 const layers = eachImport("layers point downwards", (from, file, used, to) => {
   if (!used.ours) return null
-  if (from.area === "kernel" && to.area !== "kernel") return "the kernel is pure and imports nothing of ours"
-  if (from.area === "sheets" && to.area !== "kernel" && to.area !== "sheets")
-    return "the readers of sheets are pure and know no noun"
+  if (from.tier === "kernel" && to.tier !== "kernel") return "the kernel is pure and imports nothing of ours"
   if (
-    /^lib\/nouns\/(list|tables|answers\/.+)\.ts$/.test(used.target) &&
-    from.area !== "app" &&
-    from.area !== "cli" &&
-    from.area !== "nouns"
+    /^lib\/workflows\/nouns\/(list|tables|answers\/.+)\.ts$/.test(used.target) &&
+    from.tier !== "app" &&
+    from.tier !== "cli" &&
+    from.tier !== "nouns"
   )
     return floorOf(from.noun) < floorOf(FIRST_TO_ASK) ? "only a part that cuts across asks the list of nouns" : null
-  if (from.area === "platform" && (to.area === "noun" || to.area === "nouns"))
+  if (from.tier === "platform" && (to.tier === "noun" || to.tier === "nouns"))
     return "the platform knows no noun; let the noun's store call it"
-  if (file.startsWith("lib/") && (to.area === "app" || to.area === "components"))
+  if (file.startsWith("lib/") && (to.tier === "app" || to.tier === "components"))
     return "lib knows neither pages nor components; pass what it needs"
-  if (from.area === "components" && to.area === "app") return "components know no page; take the action as a prop"
-  if (to.area === "cli" && from.area !== "cli") return "only the command line uses lib/cli"
+  if (from.tier === "components" && to.tier === "app") return "components know no page; take the action as a prop"
+  if (to.tier === "cli" && from.tier !== "cli") return "only the command line uses lib/cli"
   return null
 })
 
 const purity = eachImport("rules, schema and policy are pure", (from, _, used, to) => {
-  if (from.area !== "noun" || !PURE_ROOMS.includes(from.room)) return null
-  if (to.area === "platform" || to.area === "generated")
+  if (from.tier !== "noun" || !PURE_ROOMS.includes(from.room)) return null
+  if (to.tier === "platform" || to.tier === "generated")
     return "plain values in, plain values out; the store or query loads what the rule needs"
-  if (to.area === "noun" && !PURE_ROOMS.includes(to.room)) return `a ${from.room} file must not reach into ${to.room}`
+  if (to.tier === "noun" && !PURE_ROOMS.includes(to.room)) return `a ${from.room} file must not reach into ${to.room}`
   // A hash is a plain function of its input; random bytes are not.
   if (used.target === "node:crypto" && /^\{( ?(createHash|createHmac),?)+ ?\}$/.test(used.names)) return null
   if (!used.ours && /^(node:|@prisma|pg$|next($|\/)|next-auth|react($|\/))/.test(used.target))
@@ -64,17 +63,23 @@ const purity = eachImport("rules, schema and policy are pure", (from, _, used, t
 const prisma = eachImport("only queries, store and platform touch Prisma", (from, _, used) => {
   if (!isPrisma(used.target)) return null
   // The contract of the nouns names the transaction that it passes on.
-  if (from.area === "nouns" && used.typeOnly) return null
+  if (from.tier === "nouns" && used.typeOnly) return null
   // The command line opens and closes the client, and loads the sample through it.
-  if (from.area === "cli" && used.target === "lib/platform/db.ts") return null
-  if (from.area === "platform" || (from.area === "noun" && ["queries", "store"].includes(from.room))) return null
+  if (from.tier === "cli" && used.target === "lib/platform/db.ts") return null
+  if (from.tier === "platform" || (from.tier === "noun" && ["queries", "store"].includes(from.room))) return null
   return "ask a query or a store instead"
 })
 
 const nouns = eachImport("nouns import only lower nouns", (from, _, used, to) => {
-  if (from.area !== "noun" || to.area !== "noun" || !used.ours || from.noun === to.noun) return null
+  if (from.tier !== "noun" || to.tier !== "noun" || !used.ours || from.noun === to.noun) return null
   if (floorOf(to.noun) <= floorOf(from.noun)) return null
   return `“${to.noun}” stands above “${from.noun}”; move what both need down, or let “${to.noun}” do the work`
+})
+
+const areas = eachImport("an area imports only the areas that it needs", (from, _, __, to) => {
+  if (!from.area || !to.area || to.tier === "generated" || from.area === to.area) return null
+  if (NEEDS.get(from.area)?.includes(to.area)) return null
+  return `lib/${from.area}/area.json does not name “${to.area}”; move what both need down`
 })
 
 const revalidation = eachImport("only actions.ts revalidates", (_, file, used) => {
@@ -90,9 +95,9 @@ const auth = eachImport("only platform/auth-handler.ts imports next-auth", (_, f
 })
 
 const components = eachImport("components have no data access", (from, _, used, to) => {
-  if (from.area !== "components" || used.typeOnly) return null
-  if (to.area === "platform") return "the page loads it and passes it on (import type is fine)"
-  if (to.area === "noun" && ["queries", "store"].includes(to.room))
+  if (from.tier !== "components" || used.typeOnly) return null
+  if (to.tier === "platform") return "the page loads it and passes it on (import type is fine)"
+  if (to.tier === "noun" && ["queries", "store"].includes(to.room))
     return "the page loads it and passes it on (import type is fine)"
   return null
 })
@@ -101,8 +106,8 @@ const rooms: Law = {
   name: "a noun has the closed set of rooms",
   broken: (modules) =>
     modules.flatMap(({ file }) => {
-      const { area, noun, room } = placeOf(file)
-      if (area !== "noun") return []
+      const { tier, noun, room } = placeOf(file)
+      if (tier !== "noun") return []
       if (floorOf(noun) < 0) return [`${file}: “${noun}” is not in lib/workflows/nouns/list.ts`]
       return ROOMS.includes(room) ? [] : [`${file}: a noun has only ${ROOMS.join(", ")} — as a file or a folder`]
     }),
@@ -186,6 +191,7 @@ export const LAWS: readonly Law[] = [
   purity,
   prisma,
   nouns,
+  areas,
   revalidation,
   auth,
   components,

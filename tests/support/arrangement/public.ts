@@ -1,6 +1,6 @@
 import path from "node:path"
-import type { Problem } from "@/lib/schedule/arrangement/schema"
 import { readProblem } from "@/lib/cli/arrange/problem-file"
+import type { Problem } from "@/lib/schedule/arrangement/schema"
 
 /** A published instance of the meeting scheduling problem (tests/data). */
 export const publicProblem = (name: string): Problem =>

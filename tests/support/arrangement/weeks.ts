@@ -1,8 +1,8 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { toMinutes } from "@/lib/kernel/interval"
-import { instantOf } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import { usualWord } from "@/lib/core/meetings/schema/kinds"
+import { toMinutes } from "@/lib/kernel/interval"
+import { instantOf } from "@/lib/kernel/zoned"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { person, room } from "../plain"
 
 const ZONE = "Asia/Shanghai"

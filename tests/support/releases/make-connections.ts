@@ -1,14 +1,14 @@
 // What connects the office with others. Nothing here calls an address, and a server on the back-up has none to call.
 
 import { must } from "@/lib/cli/demo/must"
-import { channelSettings } from "@/lib/kernel/channels"
+import { registerWebhook, switchWebhook, testWebhook } from "@/lib/core/webhooks/store/addresses"
 import { shownToken } from "@/lib/integration/neighbours/queries/links"
 import { requestsFor } from "@/lib/integration/neighbours/queries/requests"
+import { screensFor } from "@/lib/integration/screens/queries/screens"
+import { channelSettings } from "@/lib/kernel/channels"
 import { memberBook } from "@/lib/platform/channels/members"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { screensFor } from "@/lib/integration/screens/queries/screens"
-import { registerWebhook, switchWebhook, testWebhook } from "@/lib/core/webhooks/store/addresses"
 import { personIdOf } from "./make-directory"
 import { type SmallSession, tokenIn } from "./make-plan"
 import { act, get, post } from "./visitor"

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { affectedTests } from "./affected"
-import { isTest, nounOf, type Project, projectOf } from "./test-files"
+import { areaOf, isTest, nounOf, type Project, projectOf } from "./test-files"
 
 export type Asked = Readonly<Record<Project, string[]>> | { readonly refusal: string }
 
@@ -23,20 +23,20 @@ function byProject(files: readonly string[]): Asked {
   return { rules: of("rules"), store: of("store"), journeys: of("journeys") }
 }
 
-/** The test files that the words after `npm test --` ask for: all, `--changed [REV]`, or those of some nouns. A noun's journeys need a build, so they run only with `--journeys`. */
+/** The test files that the words after `npm test --` ask for: all, `--changed [REV]`, or those of some areas or nouns. Their journeys need a build, so they run only with `--journeys`. */
 export function testsAskedFor(argv: readonly string[]): Asked {
   if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD"))
   const all = readdirSync("tests", { recursive: true, encoding: "utf8" })
     .map((file) => `tests/${file.replaceAll("\\", "/")}`)
     .filter(isTest)
   if (argv.length === 0) return byProject(all)
-  const nouns = [...new Set(all.map(nounOf))].filter(Boolean).sort()
+  const nouns = [...new Set([...all.map(areaOf), ...all.map(nounOf)])].filter(Boolean).sort()
   const named = argv.filter((word) => word !== "--journeys")
   const unknown = named.filter((word) => !nouns.includes(word))
   if (unknown.length > 0 || named.length === 0)
     return {
-      refusal: `There are no tests of ${unknown.join(", ") || "no noun"}.\nUsage: npm test [-- <noun> … [--journeys] | -- --changed [REV]]\nNouns: ${nouns.join(" ")}`,
+      refusal: `There are no tests of ${unknown.join(", ") || "no noun"}.\nUsage: npm test [-- <area or noun> … [--journeys] | -- --changed [REV]]\nAreas and nouns: ${nouns.join(" ")}`,
     }
-  const ofNouns = all.filter((file) => named.includes(nounOf(file)))
+  const ofNouns = all.filter((file) => named.includes(nounOf(file)) || named.includes(areaOf(file)))
   return byProject(ofNouns.filter((file) => argv.includes("--journeys") || projectOf(file) !== "journeys"))
 }

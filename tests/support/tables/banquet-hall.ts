@@ -1,7 +1,7 @@
-import type { TablesInput } from "@/lib/seating/rules/tables/problem"
-import { type TablePerson, type TableSettings, tableSettings } from "@/lib/seating/schema/table"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { type HallGeometry, hallDescription } from "@/lib/core/venues/schema"
+import type { TablesInput } from "@/lib/seating/rules/tables/problem"
+import { type TablePerson, type TableSettings, tableSettings } from "@/lib/seating/schema/table"
 
 /** A banquet hall: the main table in front, others in lines of three; a door behind unless told otherwise. */
 export const banquetHall = (

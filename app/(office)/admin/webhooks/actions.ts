@@ -1,6 +1,5 @@
 "use server"
 import { refresh } from "next/cache"
-import { timedAction } from "@/lib/platform/action"
 import {
   changeWebhookAsk,
   registerWebhookAsk,
@@ -17,6 +16,7 @@ import {
   switchWebhook,
   testWebhook,
 } from "@/lib/core/webhooks/store/addresses"
+import { timedAction } from "@/lib/platform/action"
 
 export const registerWebhookAction = timedAction("webhook.create", registerWebhookAsk, registerWebhook, refresh)
 export const changeWebhookAction = timedAction("webhook.update", changeWebhookAsk, changeWebhook, refresh)

@@ -1,9 +1,9 @@
 import type { Translator } from "next-intl"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
 import type { WebhookDto } from "@/lib/core/webhooks/queries"
 import { chosenKind } from "@/lib/core/webhooks/schema/kinds"
+import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
 import { kindWords } from "./words"
 
 export function WebhookFields({ t, hook }: { t: Translator<"webhooks">; hook?: WebhookDto }) {

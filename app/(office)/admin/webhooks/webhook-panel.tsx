@@ -4,9 +4,9 @@ import { CopyField } from "@/components/core/feeds/copy-field"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { Callout, Panel } from "@/components/ui/panel"
+import type { WebhookDto } from "@/lib/core/webhooks/queries"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { WebhookDto } from "@/lib/core/webhooks/queries"
 import {
   changeWebhookAction,
   removeWebhookAction,

@@ -30,9 +30,9 @@ import { importList } from "@/lib/cars/car-accounts/store/import"
 import { enterPastTrip } from "@/lib/cars/car-accounts/store/past-trips"
 import { deletePrice, savePrice } from "@/lib/cars/car-accounts/store/prices"
 import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/cars/car-accounts/store/register"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 export const recordTripAction = timedAction("car_register.record", recordAsk, recordTrip, refresh)
 export const answerDoubtsAction = timedAction("car_register.answer", answerAsk, answerDoubts, refresh)

@@ -1,13 +1,13 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { importEventAsk } from "@/lib/workflows/event-file/schema/file"
-import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 import { usualSettings } from "@/lib/core/events/rules/next-session"
 import { copyEventInput, eventDetails } from "@/lib/core/events/schema"
 import { copyEvent, createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importEventAsk } from "@/lib/workflows/event-file/schema/file"
+import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 
 export const createEventAction = formAction(
   "event.create",

@@ -7,8 +7,8 @@ import { LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
-import type { ImportedEvent } from "@/lib/workflows/event-file/store/import"
 import { pick } from "@/lib/kernel/pick"
+import type { ImportedEvent } from "@/lib/workflows/event-file/store/import"
 import { importEventAction } from "./actions"
 
 /** Makes an event of an event file: as it was, or as the plan for another time. */

@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
+import { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { unwaiveFinding, waiveFinding } from "@/lib/workflows/readiness/store/waive"
 
 export const waiveFindingAction = formAction(

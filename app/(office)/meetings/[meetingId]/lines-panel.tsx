@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
-import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 import { MEETING_STAGES } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 
 type Line = MeetingPage["lines"][number]
 

@@ -5,10 +5,10 @@ import { Panel } from "@/components/ui/panel"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
-import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 import { currentLocale } from "@/lib/platform/i18n"
 import { smallChartFor } from "@/lib/seating/queries/small-chart"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 
 const CHANGES_SHOWN = 5
 const ROW = "flex items-baseline gap-3 border-line-2 border-t px-4 py-2 first:border-t-0"

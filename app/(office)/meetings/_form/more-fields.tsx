@@ -2,9 +2,9 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingForm } from "@/lib/workflows/small-meetings/schema"
-import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { type FieldErrors, GroupError } from "./field-errors"
 import type { ChangeForm } from "./use-kept-form"
 

@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { formAction, timedAction } from "@/lib/platform/action"
 import { createTokenAsk, revokeTokenAsk } from "@/lib/integration/tokens/schema"
 import { createToken, revokeToken } from "@/lib/integration/tokens/store/tokens"
+import { formAction, timedAction } from "@/lib/platform/action"
 
 export const createTokenAction = timedAction(
   "token.create",

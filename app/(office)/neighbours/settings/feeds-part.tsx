@@ -3,10 +3,10 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
-import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
-import { messageOfData } from "@/lib/kernel/sentence"
 import type { NeighbourDto } from "@/lib/integration/neighbours/queries/neighbours"
 import { NEIGHBOUR_LIMITS } from "@/lib/integration/neighbours/schema/asks"
+import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
+import { messageOfData } from "@/lib/kernel/sentence"
 import {
   importBusyFileAction,
   matchNeighbourNameAction,

@@ -3,14 +3,14 @@ import { AppointmentForm } from "@/components/schedule/bookings/appointment-form
 import { HoldList } from "@/components/schedule/bookings/hold-list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { appointmentsFor } from "@/lib/schedule/bookings/queries/appointments"
-import { namedPerson } from "@/lib/schedule/bookings/queries/named-person"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { venuesFor } from "@/lib/core/venues/queries/rooms"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { venuesFor } from "@/lib/core/venues/queries/rooms"
+import { appointmentsFor } from "@/lib/schedule/bookings/queries/appointments"
+import { namedPerson } from "@/lib/schedule/bookings/queries/named-person"
 import { createAppointmentAction, removeAppointmentAction } from "../actions"
 
 export async function generateMetadata() {

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { findPeople } from "@/lib/schedule/bookings/queries/people"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
+import { findPeople } from "@/lib/schedule/bookings/queries/people"
 
 const search = z.string().trim().max(40).catch("")
 const MOST = 8

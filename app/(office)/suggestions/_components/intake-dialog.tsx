@@ -6,8 +6,8 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
-import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { type Intake, LEGAL_SIGNERS } from "@/lib/deputies/suggestions/schema/intake"
+import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { saveIntakeAction } from "../actions"
 
 type Source = { value: string; name: string; year: number | null }

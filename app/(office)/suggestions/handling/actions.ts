@@ -2,8 +2,6 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { timedAction } from "@/lib/platform/action"
-import { runAside } from "@/lib/platform/aside"
 import { encodedLedgerPreview } from "@/lib/deputies/replies/queries/import"
 import {
   carryAsk,
@@ -23,6 +21,8 @@ import { rate, removeRating } from "@/lib/deputies/replies/store/ratings"
 import { removeReply, saveReply } from "@/lib/deputies/replies/store/replies"
 import { askOfDesk, decideRequest, removeRequest } from "@/lib/deputies/replies/store/requests"
 import { importChoices } from "@/lib/kernel/sheets/import"
+import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
 
 export const enterReplyAction = timedAction("replies.reply", replyAsk, saveReply, refresh)
 export const removeReplyAction = timedAction("replies.remove", rowAsk, removeReply, refresh)

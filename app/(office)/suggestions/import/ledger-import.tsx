@@ -7,10 +7,10 @@ import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import { decodeOutcome } from "@/lib/kernel/encoded"
 import type { LedgerPreview } from "@/lib/deputies/replies/queries/import"
 import { RATINGS } from "@/lib/deputies/replies/schema/kinds"
 import type { LedgerImported } from "@/lib/deputies/replies/store/import"
+import { decodeOutcome } from "@/lib/kernel/encoded"
 import { importSuggestionLedgerAction, previewSuggestionLedgerAction } from "../handling/actions"
 
 /** As many unknown units as can be matched in one go. */

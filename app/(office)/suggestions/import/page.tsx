@@ -1,9 +1,9 @@
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { requireActor } from "@/lib/platform/auth"
 import { LEDGER_COLUMNS } from "@/lib/deputies/replies/rules/ledger/fields"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
+import { requireActor } from "@/lib/platform/auth"
 import { NotAtDesk } from "../_components/not-at-desk"
 import { LedgerImport } from "./ledger-import"
 

@@ -1,8 +1,8 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { runAside } from "@/lib/platform/aside"
-import { route } from "@/lib/platform/route"
 import { suggestionPaperAsk } from "@/lib/deputies/suggestions/schema/asks"
 import { printSuggestionPaper } from "@/lib/deputies/suggestions/store/papers"
+import { runAside } from "@/lib/platform/aside"
+import { route } from "@/lib/platform/route"
 
 const print = runAside("lib/deputies/suggestions/store/papers", { printSuggestionPaper })
 

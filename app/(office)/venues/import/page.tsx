@@ -1,10 +1,10 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { RoomsImport } from "@/components/core/venues/rooms-import"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { RoomsImport } from "@/components/core/venues/rooms-import"
-import { requireActor } from "@/lib/platform/auth"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
+import { requireActor } from "@/lib/platform/auth"
 import { importRoomsAction, previewRoomsAction } from "../actions"
 
 export async function generateMetadata() {

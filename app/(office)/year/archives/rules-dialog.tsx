@@ -4,8 +4,8 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import { type ArchiveRules, LONGEST_CODE, RETENTIONS, retentionOf } from "@/lib/workflows/archive/schema"
 import { PAPER_KINDS } from "@/lib/core/contracts/archive"
+import { type ArchiveRules, LONGEST_CODE, RETENTIONS, retentionOf } from "@/lib/workflows/archive/schema"
 import { saveArchiveRulesAction } from "./actions"
 
 export function RulesDialog({ rules }: { rules: ArchiveRules }) {

@@ -1,7 +1,7 @@
 import type { NavMarks } from "@/components/shell/marks"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { clock } from "@/lib/platform/clock"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { backgroundRoute } from "../answer"
 

@@ -1,6 +1,6 @@
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
-import { SENDING_CHANNELS } from "@/lib/kernel/channels"
 import { takeReport } from "@/lib/core/notices/store/settle"
+import { SENDING_CHANNELS } from "@/lib/kernel/channels"
 import { reportToken } from "@/lib/platform/channels/open"
 import { postedReports } from "@/lib/platform/channels/sms"
 import { clock } from "@/lib/platform/clock"

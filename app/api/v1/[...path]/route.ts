@@ -1,6 +1,6 @@
+import { route } from "@/lib/platform/route"
 import { LARGEST_BODY } from "@/lib/workflows/api/schema/common"
 import { refuseAtDoor, serveApi } from "@/lib/workflows/api/store/serve"
-import { route } from "@/lib/platform/route"
 
 export const dynamic = "force-dynamic"
 

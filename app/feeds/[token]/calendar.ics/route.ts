@@ -1,11 +1,11 @@
 import type { FeedSubject } from "@/lib/core/accounts/schema/feeds"
 import { feedByToken } from "@/lib/core/accounts/store/feed-links"
+import { clock } from "@/lib/platform/clock"
+import { route } from "@/lib/platform/route"
 import { eventFeed } from "@/lib/session/itineraries/queries/feeds/event"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { roomFeed } from "@/lib/session/itineraries/queries/feeds/room"
 import type { Feed } from "@/lib/session/itineraries/templates/feeds"
-import { clock } from "@/lib/platform/clock"
-import { route } from "@/lib/platform/route"
 import { feedAnswer } from "../../feed-answer"
 
 /** The link of a door opens its page, not a calendar. */

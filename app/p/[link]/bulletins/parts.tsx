@@ -2,7 +2,6 @@ import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-pa
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
-import { listed } from "@/lib/kernel/listed"
 import {
   type BulletinDesk,
   type Delegation,
@@ -11,6 +10,7 @@ import {
 } from "@/lib/follow-up/minutes/queries/bulletins"
 import { LONGEST_NOTE } from "@/lib/follow-up/minutes/schema/bulletin"
 import { MINUTES_LIMITS } from "@/lib/follow-up/minutes/schema/text"
+import { listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 
 type Common = { link: string; words: OwnWords; desk: BulletinDesk }

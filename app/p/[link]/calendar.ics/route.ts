@@ -1,11 +1,11 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
-import { ownPart } from "@/lib/session/itineraries/queries/own"
-import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 import { disposition } from "@/lib/kernel/download-name"
 import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
+import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {

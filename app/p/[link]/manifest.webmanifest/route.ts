@@ -1,7 +1,7 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
 
 /** Lets a phone put the delegate's own page on its home screen, with the name of the event. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {

@@ -1,5 +1,5 @@
-import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { personOfDelegate } from "@/lib/cars/cars/queries/own"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { route } from "@/lib/platform/route"
 import { crashPage, gonePage } from "../document"
 import type { LinkContext } from "../sub-page"

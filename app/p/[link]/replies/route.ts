@@ -1,6 +1,6 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { route } from "@/lib/platform/route"
 import { authorOfDelegate } from "@/lib/deputies/suggestions/queries/own"
+import { route } from "@/lib/platform/route"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
 import { REPLIES_DOOR } from "./link-parts"

@@ -1,19 +1,25 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { itemForAuthor, openIntakesOf } from "@/lib/deputies/suggestions/queries/own"
+import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
+import { coSignersOf } from "@/lib/deputies/suggestions/rules/signers"
+import {
+  itemIdInput,
+  type LinkedAuthor,
+  likeTextAsk,
+  ownDraftAsk,
+  ownStepAsk,
+} from "@/lib/deputies/suggestions/schema/asks"
+import { ITEM_KINDS, type Item, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
+import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
+import { takeOwnStep } from "@/lib/deputies/suggestions/store/own-steps"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { timeOf } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { readInput } from "@/lib/platform/input"
 import { jsonAnswer } from "@/lib/platform/json-answer"
 import { LARGEST_FORM } from "@/lib/platform/request-body"
-import { itemForAuthor, openIntakesOf } from "@/lib/deputies/suggestions/queries/own"
-import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
-import { coSignersOf } from "@/lib/deputies/suggestions/rules/signers"
-import { itemIdInput, type LinkedAuthor, likeTextAsk, ownDraftAsk, ownStepAsk } from "@/lib/deputies/suggestions/schema/asks"
-import { ITEM_KINDS, type Item, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
-import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
-import { takeOwnStep } from "@/lib/deputies/suggestions/store/own-steps"
 import { itemPage, noItemPage } from "./item-page"
 import { pageWords, refusalText } from "./parts"
 import type { SuggestionsReader } from "./reader"

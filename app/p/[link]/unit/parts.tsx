@@ -4,11 +4,11 @@ import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { leaveWords } from "@/lib/core/notices/rules/leave-words"
-import { wordsFor } from "@/lib/platform/messages"
 import { isOpen, mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
+import { wordsFor } from "@/lib/platform/messages"
 import type { OpenNotice } from "@/lib/session/unit-receipts/queries/open-notices"
 import type { headDeskFor } from "@/lib/session/unit-receipts/queries/units"
 import { needsOfReply, replyText, unitTotals } from "@/lib/session/unit-receipts/rules/replies"
@@ -29,7 +29,7 @@ const LONGEST = {
 
 /** The receipt of one person. */
 export function MemberForm({ link, words, member: { id, category, reply } }: Props & { member: UnitMember }) {
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   const represented = mayBeRepresented(category)
   const lines = (...names: (keyof typeof LONGEST)[]) =>
     names.map((name) => (
@@ -90,7 +90,7 @@ export const LinesForm = ({
 )
 
 export function UploadForm({ link, words }: Props) {
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   return (
     <form method="post" action={`/p/${link}/unit`} encType="multipart/form-data">
       <label className="mb-2 block">
@@ -113,7 +113,7 @@ export function UploadForm({ link, words }: Props) {
 
 /** A unit's people. Of their own answers a liaison sees where they stand, not their reasons. */
 export function MemberList({ link, words, members }: Props & { members: readonly UnitMember[] }) {
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   const silent = members.filter(({ standing }) => standing === "unanswered").slice(0, 500)
   return (
     <>
@@ -167,7 +167,7 @@ export function HeadPart({
   words,
   desk: { event, led, requests },
 }: Props & { desk: NonNullable<Awaited<ReturnType<typeof headDeskFor>>> }) {
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   const form = { link, failed: words.t("postFailed") }
   return (
     <>
@@ -224,7 +224,7 @@ export function HeadPart({
 
 /** A notice about one meeting or one question that some of the unit have not answered. */
 export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: Props & { notice: OpenNotice }) {
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   return (
     <Fold title={`${title} · ${t("totals.open")} ${silent.length}`}>
       <PostForm link={link} failed={words.t("postFailed")} name="notice-reply" fields={{ noticeId: id }}>

@@ -1,15 +1,15 @@
 import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { actorId } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { messageOfData } from "@/lib/kernel/sentence"
+import { pastedFile } from "@/lib/kernel/sheets/list-files"
 import { askedBy } from "@/lib/platform/asker"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { pastedFile } from "@/lib/kernel/sheets/list-files"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
 import { answerableBy, headDeskFor, previewUpload } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
@@ -64,7 +64,7 @@ export const POST = route({ writes: true, bytes: 1_000_000 }, async (request: Re
   if (!(chosen instanceof File) && typeof text !== "string") return new Response(null, { status: 400 })
   await askedBy(actorId(delegate))
   const words = await ownWords()
-  const t = wordsFor(words.locale, "units")
+  const t = wordsFor(words.locale, "unitReceipts")
   const inWords = ({ code, ...data }: Refusal): string =>
     messageOfData(
       words.refusals,

@@ -1,12 +1,12 @@
 import { gonePage } from "@/app/p/[link]/document"
 import { HandlingCards } from "@/app/p/[link]/replies/handling-cards"
 import { Card, linkPage, linkWords } from "@/app/p/[link]/replies/link-parts"
-import { dayAfter } from "@/lib/kernel/when/days"
-import { route } from "@/lib/platform/route"
 import { givenBackBy, ownHandlings } from "@/lib/deputies/replies/queries/own"
 import { keptOn, owesReply, promisesOf } from "@/lib/deputies/replies/rules/state"
 import { itemText } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { route } from "@/lib/platform/route"
 import { unitReader } from "./reader"
 
 /** Days for which the list says that an item was taken back as the unit had asked. */

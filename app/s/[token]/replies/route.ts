@@ -2,8 +2,8 @@ import { gonePage } from "@/app/p/[link]/document"
 import { REPLIES_DOOR } from "@/app/p/[link]/replies/link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "@/app/p/[link]/replies/replies-page"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
-import { route } from "@/lib/platform/route"
 import { signerOfLink } from "@/lib/deputies/replies/queries/access"
+import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string }> }
 

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto"
 import { hasTag } from "@/app/feeds/feed-answer"
-import { clock } from "@/lib/platform/clock"
-import { route } from "@/lib/platform/route"
 import { cardAt } from "@/lib/integration/screens/queries/cards"
 import { cardAsk } from "@/lib/integration/screens/schema"
 import { cardPicture } from "@/lib/integration/screens/templates/card"
+import { clock } from "@/lib/platform/clock"
+import { route } from "@/lib/platform/route"
 import { readCardsAsk } from "../cards"
 
 /** The picture for one seat. A device that sends the last ETag gets 304 until it changes, and nothing is drawn. */

@@ -1,6 +1,6 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Placement } from "../board-geometry"
 
 /** The text values of a meeting's form. `day` "": unscheduled. `endDay` "": ends on the same day. */

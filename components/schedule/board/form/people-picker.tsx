@@ -3,9 +3,9 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { TextField } from "@/components/ui/field"
-import { messageOfData } from "@/lib/kernel/sentence"
 import { SCOPE_ROLES, type ScopeItem, type ScopeRole } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
+import { messageOfData } from "@/lib/kernel/sentence"
 
 export type Picked = { role: ScopeRole; participationId: string; optional: boolean }
 

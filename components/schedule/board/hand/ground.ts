@@ -1,5 +1,5 @@
-import type { Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Zone } from "@/lib/kernel/zoned"
 import type { BoardDay } from "../board-geometry"
 import type { Hand } from "./hand"
 

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { useLayoutEffect, useRef } from "react"
-import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { NO_ROOM } from "../board-geometry"
 import type { Scene } from "../scene"
 import { isTimed } from "./spots"

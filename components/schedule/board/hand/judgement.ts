@@ -1,3 +1,6 @@
+import { movedMeetings } from "@/lib/core/meetings/rules/moved"
+import { placeOfMeeting } from "@/lib/core/meetings/rules/steps"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { type Finder, finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import type { RoomFit } from "@/lib/schedule/conflicts/rules/finder/reasons"
@@ -7,9 +10,6 @@ import { type BoundByMeeting, type MoveImpact, moveImpact } from "@/lib/schedule
 import { type EditJudge, editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
-import { movedMeetings } from "@/lib/core/meetings/rules/moved"
-import { placeOfMeeting } from "@/lib/core/meetings/rules/steps"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Hand } from "./hand"
 
 /**

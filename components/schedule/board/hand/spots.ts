@@ -1,6 +1,6 @@
+import type { MeetingPlace } from "@/lib/core/meetings/rules/steps"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
-import type { MeetingPlace } from "@/lib/core/meetings/rules/steps"
 import { type BoardDay, snap } from "../board-geometry"
 
 /** The part of a meeting that is dragged: the whole, its start or its end. */

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
-import type { AgainstReason, ForReason } from "@/lib/schedule/conflicts/rules/finder/reasons"
 import { clockText } from "@/lib/kernel/day-minutes"
+import type { AgainstReason, ForReason } from "@/lib/schedule/conflicts/rules/finder/reasons"
 import type { Scene } from "../scene"
 
 /** The maximum length of a title where there is little space. */

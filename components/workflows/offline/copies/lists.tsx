@@ -2,10 +2,10 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { SelectField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { copyNumberText } from "@/lib/day/materials/rules/copies"
 import { whereaboutsText } from "@/lib/day/materials/rules/words"
 import type { CopyDeed, DeskCopy } from "@/lib/day/materials/schema/desk"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Desk, Direction } from "./use-desk"
 
 /** A longer list is narrowed by choosing a delegation. */

@@ -1,7 +1,7 @@
 import { useState } from "react"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { afterDeeds, copyNumberIn, isDoubt, judgeDeed } from "@/lib/day/materials/rules/copies"
 import type { CopyDeed, CopyDeskView, DeskCopy } from "@/lib/day/materials/schema/desk"
+import type { Refusal } from "@/lib/kernel/outcome"
 import type { Offline } from "../use-offline"
 
 export type Direction = "out" | "back"

@@ -1,8 +1,8 @@
 import { mayDispatch, maySeeTrips } from "@/lib/cars/cars/policy"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { mayKeepAccounts } from "../policy"
 
 /** What the actor may do with the register and the accounts, and the office's day. */

@@ -1,6 +1,6 @@
 import { ticketOf } from "@/lib/cars/cars/rules/rides"
-import { dayOf } from "@/lib/kernel/zoned"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"

@@ -1,5 +1,5 @@
-import { writeAudit } from "@/lib/core/audit/store"
 import { lockCars } from "@/lib/cars/cars/store/lock"
+import { writeAudit } from "@/lib/core/audit/store"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"

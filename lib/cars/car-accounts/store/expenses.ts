@@ -1,6 +1,6 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/core/audit/store"
 import { withCars } from "@/lib/cars/cars/store/lock"
+import { writeAudit } from "@/lib/core/audit/store"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"

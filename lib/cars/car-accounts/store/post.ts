@@ -1,6 +1,6 @@
+import { inParts } from "@/lib/core/people/store/in-parts"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { inParts } from "@/lib/core/people/store/in-parts"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { payerColumns } from "../queries/entries"

@@ -1,7 +1,7 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
 import { isBehind } from "../rules/meeting"

@@ -1,7 +1,7 @@
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySeeTrips } from "../policy"

@@ -1,7 +1,7 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { placesFor } from "./choices"
 import { servedRequests } from "./requests"

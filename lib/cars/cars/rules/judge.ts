@@ -1,7 +1,7 @@
+import { TRIP } from "@/lib/core/holds/schema"
 import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { stampOf, timeOf } from "@/lib/kernel/zoned"
-import { TRIP } from "@/lib/core/holds/schema"
 import type { Vehicle } from "../schema/fleet"
 import type { CarRequest } from "../schema/request"
 import { type CarPlan, type Draft, type Hold, OUTAGE, type PlannedTrip } from "../schema/trip"

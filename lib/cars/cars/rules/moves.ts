@@ -1,6 +1,6 @@
+import { TRIP } from "@/lib/core/holds/schema"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { TRIP } from "@/lib/core/holds/schema"
 import { type CarPlan, type Draft, NO_CHANGE, type Outage, type PlannedTrip, type RideKey } from "../schema/trip"
 import { driverUnfit } from "./fitness"
 import { holdsBeside, judgeDraft, placeWithoutDrive } from "./judge"

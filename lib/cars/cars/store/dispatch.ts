@@ -1,7 +1,7 @@
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Tx } from "@/lib/platform/db"
 import { daySpan, planOfDay } from "../queries/plan"
 import { requestsOf, servedRequests } from "../queries/requests"

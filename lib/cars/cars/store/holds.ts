@@ -1,6 +1,6 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Tx } from "@/lib/platform/db"
 import { fleetOf } from "../queries/fleet"
 import { holdsIn } from "../queries/plan"

@@ -1,5 +1,5 @@
-import { db } from "@/lib/platform/db"
 import { draftRunSheet } from "@/lib/day/run-sheet/store/edit"
+import { db } from "@/lib/platform/db"
 import { createTaskAsk } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
 import { callAsk } from "@/lib/session/unit-receipts/schema"

@@ -1,6 +1,6 @@
+import { dayAfter } from "@/lib/kernel/when/days"
 import { costItemAsk } from "@/lib/logistics/costs/schema/asks"
 import { saveCostItem } from "@/lib/logistics/costs/store/items"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { visitMark } from "@/lib/logistics/visits/rules/approval"
 import type { Side, Visit } from "@/lib/logistics/visits/schema"

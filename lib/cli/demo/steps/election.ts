@@ -1,6 +1,12 @@
-import { db } from "@/lib/platform/db"
 import { issueAsk, saveElectionAsk } from "@/lib/day/votes/schema/election"
-import { announceElection, approveElection, issueBallots, saveElection, typeSheet } from "@/lib/day/votes/store/election"
+import {
+  announceElection,
+  approveElection,
+  issueBallots,
+  saveElection,
+  typeSheet,
+} from "@/lib/day/votes/store/election"
+import { db } from "@/lib/platform/db"
 import { minutesAfter } from "../days"
 import { must } from "../must"
 import { type DemoOffice, listedIn } from "../office"

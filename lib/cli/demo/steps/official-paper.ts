@@ -1,6 +1,6 @@
+import { db } from "@/lib/platform/db"
 import { draftLetterAsk, letterContent } from "@/lib/session/letters/schema"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
-import { db } from "@/lib/platform/db"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
 

@@ -1,7 +1,7 @@
+import { eventFor } from "@/lib/core/events/queries/access"
 import { dutyCalendar, dutyFactsOf } from "@/lib/day/duty/queries"
 import { proposeRoster } from "@/lib/day/duty/rules/propose"
 import { adoptRoster, setDutyMembers } from "@/lib/day/duty/store/plan"
-import { eventFor } from "@/lib/core/events/queries/access"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"
 import { toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"

@@ -1,5 +1,5 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pinyinFull, pinyinInitials } from "@/lib/core/names/rules/search-key"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { worthOf } from "./guessable"
 
 export const MAX_PASSWORD = 200

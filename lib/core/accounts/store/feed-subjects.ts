@@ -1,10 +1,10 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { canEditVenues } from "@/lib/core/venues/queries/access"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { canEditVenues } from "@/lib/core/venues/queries/access"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { mayIssueLinks } from "../policy"
 import type { FeedRefusal, FeedSubject } from "../schema/feeds"
 

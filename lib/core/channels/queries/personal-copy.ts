@@ -1,5 +1,5 @@
-import { listed } from "@/lib/kernel/listed"
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { listed } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { channelOrder } from "../schema"

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Body, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { keptBodies } from "@/lib/core/people/queries/joinable"
 import { db, type Tx } from "@/lib/platform/db"
 import { BODY_KINDS, type BodyHead, type BodyMemberRow, bodySettings } from "../schema/body"
 

@@ -1,6 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
-import { type Actor, actorId } from "@/lib/kernel/actor"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { pageOf } from "../rules/paging"

@@ -1,7 +1,7 @@
-import type { Actor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
 import type { DirectoryPerson } from "../schema/body"
 

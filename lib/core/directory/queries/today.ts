@@ -1,5 +1,5 @@
-import { dayOf } from "@/lib/kernel/zoned"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 
 /** The ISO day in the office's zone. */

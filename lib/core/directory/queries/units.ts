@@ -1,7 +1,7 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
-import { type Actor, actorId } from "@/lib/kernel/actor"
 import { folded } from "@/lib/core/names/rules/folded"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { pageOf } from "../rules/paging"

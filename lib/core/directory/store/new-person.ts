@@ -1,9 +1,9 @@
-import type { Person } from "@/lib/generated/prisma/client"
-import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { personData } from "@/lib/core/people/store/person-data"
+import type { Person } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import type { NewPerson } from "../schema/asks"
 

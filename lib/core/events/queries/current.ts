@@ -1,7 +1,7 @@
+import type { CurrentEvent } from "@/lib/core/contracts/waiting"
 import type { UserActor } from "@/lib/kernel/actor"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
-import type { CurrentEvent } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { visibleEvents } from "./list"
 

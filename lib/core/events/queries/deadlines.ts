@@ -1,5 +1,5 @@
-import { toMinutes } from "@/lib/kernel/interval"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db, type Tx } from "@/lib/platform/db"
 import type { LeadGround, MeetingTimes, TaskDeadline } from "../rules/lead-time"
 import type { EventHead } from "../schema"

@@ -1,7 +1,7 @@
+import type { Facts } from "@/lib/core/contracts/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { columnList, rowsInFile } from "@/lib/kernel/tables/selection"
 import { fileColumnsOf, inFileOrder, type Rows, type Tables } from "@/lib/kernel/tables/table"
-import type { Facts } from "@/lib/core/contracts/facts"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 
 type ByTable<Value> = Readonly<Record<string, Value>>

@@ -1,9 +1,9 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
 import { workingDaysBefore } from "@/lib/core/office/rules/deadline"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { EventHead } from "../schema"
 
 type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">

@@ -1,5 +1,5 @@
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { OFFICE_ID } from "../schema"

@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import type { OfficeSettings } from "@/lib/core/office/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Sentence } from "@/lib/kernel/sentence"
-import type { OfficeSettings } from "@/lib/core/office/schema"
 import type { Check, CheckSet, Found } from "../schema"
 
 /** What every check of details may ask for. `now` is in minutes since the epoch. */

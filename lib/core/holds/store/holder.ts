@@ -1,5 +1,5 @@
-import { toMinutes } from "@/lib/kernel/interval"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { exclusionDetail } from "@/lib/platform/db-errors"
 import { roomTaken } from "../rules/room-taken"

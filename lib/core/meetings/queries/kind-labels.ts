@@ -1,5 +1,5 @@
-import type { Locale } from "@/lib/kernel/locale"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { type KindLabels, MEETING_KINDS } from "../schema/kinds"
 

@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { db, type Tx } from "@/lib/platform/db"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { db, type Tx } from "@/lib/platform/db"
 import type { MeetingPlan } from "../schema"
 import { meetingPlansOf } from "./plan"
 import { type MeetingRoster, rosterOf } from "./roster"

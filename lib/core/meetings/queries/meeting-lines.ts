@@ -1,8 +1,8 @@
+import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
-import { wordsFor } from "@/lib/platform/messages"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { wordsFor } from "@/lib/platform/messages"
 import type { PlanPart } from "../checks"
 
 /** The room and the agenda. */

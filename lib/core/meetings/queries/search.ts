@@ -1,5 +1,5 @@
-import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

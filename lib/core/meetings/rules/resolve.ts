@@ -1,5 +1,5 @@
-import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/core/people/schema"
+import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { indexRoster, type RosterIndex } from "./roster-index"
 

@@ -1,5 +1,5 @@
-import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/core/people/schema"
+import { oncePer } from "@/lib/kernel/recent"
 
 /** The participants by number (0…n−1 in the roster's order), so that scopes can be sets of integers. */
 export type RosterIndex = {

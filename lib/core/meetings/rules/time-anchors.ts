@@ -1,5 +1,5 @@
-import type { Anchor } from "@/lib/kernel/when/phrase"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import type { Anchor } from "@/lib/kernel/when/phrase"
 
 /** Words for a meeting from which a time is counted. No `meetingIds`: the one that the text is about, or the whole event. */
 export type MeetingAnchor = Anchor & { readonly meetingIds: readonly string[] }

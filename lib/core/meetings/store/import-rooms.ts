@@ -1,9 +1,9 @@
-import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
 import { roomInput } from "@/lib/core/venues/schema"
 import { openVenues } from "@/lib/core/venues/store/open"
 import { type RoomRefusal, writeRoom } from "@/lib/core/venues/store/room"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
 import type { UnknownRoom } from "../rules/exchange/match-rooms"
 
 /** The default layout of a new room. */

@@ -1,7 +1,7 @@
-import type { Actor } from "@/lib/kernel/actor"
-import type { Tx } from "@/lib/platform/db"
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
 import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Tx } from "@/lib/platform/db"
 import { touchedBy } from "../rules/changes"
 import type { Opened } from "./open"
 

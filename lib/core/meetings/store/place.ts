@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { makesRing } from "../rules/tree"
 import type { MeetingRefusal, PlaceMeeting } from "../schema"
 import { rewriteHolds } from "./holds"

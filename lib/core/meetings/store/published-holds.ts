@@ -1,8 +1,8 @@
 import { z } from "zod"
-import { fromMinutes, overlaps, toMinutes, uncovered } from "@/lib/kernel/interval"
-import { Recent } from "@/lib/kernel/recent"
 import { AS_PUBLISHED } from "@/lib/core/holds/schema"
 import { lockRooms, settlingRooms } from "@/lib/core/holds/store/transaction"
+import { fromMinutes, overlaps, toMinutes, uncovered } from "@/lib/kernel/interval"
+import { Recent } from "@/lib/kernel/recent"
 import type { Tx } from "@/lib/platform/db"
 
 const placeRows = z.array(

@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { writtenMeeting } from "../queries/plan"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingRefusal, UpdateMeeting } from "../schema"

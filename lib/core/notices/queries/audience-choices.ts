@@ -1,11 +1,11 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { groupsOf, participantsOf } from "@/lib/core/people/queries/participants"
+import { CATEGORIES, type Category } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
-import { groupsOf, participantsOf } from "@/lib/core/people/queries/participants"
-import { CATEGORIES, type Category } from "@/lib/core/people/schema"
 import { maySendNotices } from "../policy"
 
 export type AudienceChoices = {

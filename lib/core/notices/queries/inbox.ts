@@ -1,9 +1,9 @@
+import { type Standing, standingOf } from "@/lib/core/presence/rules/answer"
+import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { db, PREPARED } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { type Standing, standingOf } from "@/lib/core/presence/rules/answer"
-import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import { publishedWords } from "../rules/published"
 import { ANSWER_COLUMNS, saidAbout } from "./receipts"
 

@@ -1,7 +1,7 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { mayDecidePresence, mayReadPresence } from "@/lib/core/presence/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { mayDecidePresence, mayReadPresence } from "@/lib/core/presence/policy"
 import { maySendNotices } from "../policy"
 import { mailPayload } from "../schema"
 import { REACH, saidAbout } from "./receipts"

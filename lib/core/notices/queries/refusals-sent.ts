@@ -1,5 +1,5 @@
-import type { Tx } from "@/lib/platform/db"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
+import type { Tx } from "@/lib/platform/db"
 
 /** The ids of the refused answers whose person has been sent a decision since. Callers check permissions. */
 export async function installation(tx: Tx, { answers }: PresenceFacts): Promise<string[]> {

@@ -1,7 +1,7 @@
 import type { Translator } from "next-intl"
+import { type PartScope, partOfSpan } from "@/lib/core/presence/rules/scope"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
-import { type PartScope, partOfSpan } from "@/lib/core/presence/rules/scope"
 
 /** "第二次全体会议", "1月13日 周三 上午", "1月13日 周三 09:00–1月14日 周四 18:00": what the leave is for. */
 export function leaveWords(

@@ -1,7 +1,7 @@
 import type { Translator } from "next-intl"
+import { isOpen, type Standing } from "@/lib/core/presence/rules/answer"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { isOpen, type Standing } from "@/lib/core/presence/rules/answer"
 
 /** More names than this are read in the list of receipts. */
 const NAMED = 60

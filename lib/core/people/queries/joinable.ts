@@ -1,8 +1,8 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
+import { nameKey, normaliseName } from "@/lib/core/names/rules/normalise"
 import type { Person, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { nameKey, normaliseName } from "@/lib/core/names/rules/normalise"
 import type { Tx } from "@/lib/platform/db"
 import { KEEPER_ROLES } from "../schema"
 

@@ -1,5 +1,5 @@
-import { Recent } from "@/lib/kernel/recent"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { Recent } from "@/lib/kernel/recent"
 import { db } from "@/lib/platform/db"
 
 export const order = 20

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import type { Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { OfficePerson } from "../rules/import/known"

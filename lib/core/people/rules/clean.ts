@@ -1,5 +1,5 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { personPhone } from "./phone"
 
 export type ValueRefusal = { readonly code: "name_empty" } | { readonly code: "phone_wrong"; readonly phone: string }

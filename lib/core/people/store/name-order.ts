@@ -1,9 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { EventSettings } from "@/lib/core/events/schema"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
+import { normaliseName } from "@/lib/core/names/rules/normalise"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { normaliseName } from "@/lib/core/names/rules/normalise"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import type { SortAsAsk, StrokesAsk } from "../schema/name-order"
 

@@ -1,5 +1,5 @@
-import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { EventState } from "@/lib/core/contracts/change"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { db, type Tx } from "@/lib/platform/db"
 import { presenceOf } from "./presence"

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { scopeCovers, scopeOf } from "../rules/scope"
 
 const instant = z.coerce.date().nullable()

@@ -1,5 +1,5 @@
-import { messageOfData } from "@/lib/kernel/sentence"
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { messageOfData } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

@@ -1,6 +1,6 @@
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
 
 export type Receipt = {

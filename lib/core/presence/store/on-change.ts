@@ -1,7 +1,7 @@
-import { accept } from "@/lib/kernel/outcome"
-import { dayAndTime } from "@/lib/kernel/zoned"
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { accept } from "@/lib/kernel/outcome"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { ABOUT_ABSENCE } from "../schema"
 
 const say = wordsOf("presence")

@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ledgerTransaction, lockRooms } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
-import { ledgerTransaction, lockRooms } from "@/lib/core/holds/store/transaction"
 import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
 import { canEditVenues } from "../queries/access"

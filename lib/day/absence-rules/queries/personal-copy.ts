@@ -1,6 +1,6 @@
+import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
-import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

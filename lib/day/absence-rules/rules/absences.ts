@@ -1,5 +1,5 @@
-import { daysBetween } from "@/lib/kernel/when/days"
 import { askedLate, isListedReason } from "@/lib/core/presence/rules/leave-rules"
+import { daysBetween } from "@/lib/kernel/when/days"
 import type { AttendanceRecord, Occasion } from "../schema/record"
 import type { AbsenceRuleSet } from "../schema/rule-set"
 import { differ, type HeldMeeting, hasCome, SESSION_DAYS } from "./meetings-held"

@@ -1,12 +1,12 @@
-import { dayStanding, NO_MOVEMENTS, replay } from "@/lib/day/attendance/rules/fold"
-import { entryTime } from "@/lib/day/attendance/rules/words"
-import type { DayStanding, LogEntry } from "@/lib/day/attendance/schema/register"
 import type { EventHead } from "@/lib/core/events/schema"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { dayOf } from "@/lib/kernel/zoned"
 import { beginsTogether, kindRules } from "@/lib/core/meetings/schema/kinds"
 import { isAway } from "@/lib/core/presence/rules/answer"
 import { awayFrom, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { dayStanding, NO_MOVEMENTS, replay } from "@/lib/day/attendance/rules/fold"
+import { entryTime } from "@/lib/day/attendance/rules/words"
+import type { DayStanding, LogEntry } from "@/lib/day/attendance/schema/register"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { AttendanceRecord, Occasion, RecordStanding } from "../schema/record"
 
 type Closed = {

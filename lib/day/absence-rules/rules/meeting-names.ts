@@ -1,5 +1,5 @@
-import { numberOf } from "@/lib/kernel/chinese-number"
 import { PLENARY_WORDS } from "@/lib/core/meetings/schema/kinds"
+import { numberOf } from "@/lib/kernel/chinese-number"
 import type { Occasion } from "../schema/record"
 
 /** A name without spaces and remarks in brackets. A number in brackets is part of it: 常委会会议（第20次）. */

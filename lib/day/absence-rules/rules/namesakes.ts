@@ -1,7 +1,7 @@
+import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { type Assumption, type FileRecord, PERSON_TRAITS, type RegisterNote } from "../schema/record"
 import { someOf } from "./notes"
 

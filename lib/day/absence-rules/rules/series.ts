@@ -1,7 +1,7 @@
 import type { Say } from "next-intl"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { AttendanceRecord, Occasion, RecordOrigin } from "../schema/record"
 import { OCCASIONS } from "../schema/rule-set"
 import { figureColumns, figuresOf, inPeriod } from "./statistics"

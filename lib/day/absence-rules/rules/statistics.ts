@@ -1,6 +1,6 @@
 import type { Say } from "next-intl"
-import { reportTable } from "@/lib/session/documents/rules/report"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { reportTable } from "@/lib/session/documents/rules/report"
 import type { AttendanceRecord } from "../schema/record"
 
 /** Whether a record lies in "2027", or in its half "2027-1" or "2027-2". One that has only a year lies in neither half. */

@@ -1,8 +1,8 @@
 import type { Say } from "next-intl"
-import { reportTable } from "@/lib/session/documents/rules/report"
-import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportTable } from "@/lib/session/documents/schema/report"
 import type { AttendanceRecord } from "../schema/record"
 import type { AbsenceRule, AbsenceRuleSet } from "../schema/rule-set"
 

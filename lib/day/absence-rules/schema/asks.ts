@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { absenceSettings } from "@/lib/core/events/schema/attendance"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { RECORD_STANDINGS } from "./record"
 import { ABSENCE_ACTIONS, OCCASIONS } from "./rule-set"
 

@@ -1,6 +1,6 @@
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { Actor } from "@/lib/kernel/actor"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import type { MeetingInEvent } from "../schema/asks"
 import type { FeedCursor, RegisterFeed } from "../schema/register"

@@ -1,8 +1,8 @@
-import { byId } from "@/lib/kernel/tables/rows"
 import type { Cover, CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
+import { byId } from "@/lib/kernel/tables/rows"
 import { wordsFor } from "@/lib/platform/messages"
 import { badgeMark } from "../rules/badges"
 

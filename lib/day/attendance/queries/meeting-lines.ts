@@ -1,7 +1,7 @@
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { mayReadPresence } from "@/lib/core/presence/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { mayReadPresence } from "@/lib/core/presence/policy"
 import { mayKeepDoor, mayKeepRegister } from "../policy"
 
 /** Check-in, and afterwards the comparison with the sheets that were signed. */

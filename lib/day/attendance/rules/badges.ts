@@ -1,5 +1,5 @@
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Participant } from "@/lib/core/people/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 
 type Wearer = Pick<Participant, "name" | "category" | "groupName" | "unit">
 

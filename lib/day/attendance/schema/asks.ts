@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
 import { attendanceSettings } from "@/lib/core/events/schema/attendance"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { MANDATE_CAUSES } from "../rules/mandates"
 import { BATCH_SIZE, CALL_KINDS, DOOR_KINDS, DOOR_WAYS } from "./register"
 

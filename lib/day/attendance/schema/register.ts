@@ -1,7 +1,7 @@
-import type { Zone } from "@/lib/kernel/zoned"
 import type { Category } from "@/lib/core/people/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
+import type { Zone } from "@/lib/kernel/zoned"
 import type { QuorumRule } from "../rules/quorum"
 
 /** What a device at a door may say. VOID takes an entry back; MISUSE does so because somebody else showed the code. */

@@ -1,6 +1,6 @@
-import { dayOf } from "@/lib/kernel/zoned"
-import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { attendancePaperAsk } from "../schema/asks"

@@ -1,5 +1,5 @@
-import { accept } from "@/lib/kernel/outcome"
 import type { MeetingStateAnswers, OpenMatter } from "@/lib/core/contracts/meeting-state"
+import { accept } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { silentDoors } from "../queries/board"
 import { readLog } from "../queries/log"

@@ -3,10 +3,10 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { writeSettingsPart } from "@/lib/core/events/store/update"
+import { leaveApprovers } from "@/lib/core/presence/queries/leave-rules"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { instantOf } from "@/lib/kernel/zoned"
-import { leaveApprovers } from "@/lib/core/presence/queries/leave-rules"
 import type { attendanceSettingsAsk, mandateAsk, removeMandateAsk } from "../schema/asks"
 
 /** Saves how the event counts and grants leave. Refuses local_rule_needs_source, no_such_account, and as `lockForDay`. */

@@ -1,7 +1,7 @@
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { mayReadOfficeDuty } from "@/lib/core/events/policy"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { toMinutes } from "@/lib/kernel/interval"
-import type { Waiting } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { rosterPath } from "../rules/places"

@@ -1,9 +1,9 @@
 import { z } from "zod"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { DUTY_ROLES, type DutyFacts, type Shift } from "../schema"
 import { type DutyCalendar, slotOf } from "./slots"
 

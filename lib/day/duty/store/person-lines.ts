@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { Prisma } from "@/lib/generated/prisma/client"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 import { EARLY } from "../rules/on-duty"
 

@@ -1,7 +1,7 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { type MaterialRows, materialFacts } from "../facts"
 import { mayEditMaterials, maySeeMaterials } from "../policy"
 import type { Material } from "../schema"

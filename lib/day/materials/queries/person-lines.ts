@@ -1,7 +1,7 @@
 import { z } from "zod"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes } from "@/lib/kernel/interval"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { copyNumberText } from "../rules/copies"
 import { labelOf } from "../rules/words"
 import { readingOf } from "./reading"

@@ -1,13 +1,13 @@
-import { readLog } from "@/lib/day/attendance/queries/log"
-import { replay } from "@/lib/day/attendance/rules/fold"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
-import { db, type Tx } from "@/lib/platform/db"
-import { storedSeats } from "@/lib/seating/queries/stored-seats"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { nearestDoor, seatName } from "@/lib/core/venues/rules/seat-name"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import { readLog } from "@/lib/day/attendance/queries/log"
+import { replay } from "@/lib/day/attendance/rules/fold"
+import { db, type Tx } from "@/lib/platform/db"
+import { storedSeats } from "@/lib/seating/queries/stored-seats"
 import type { Placed } from "../rules/bags"
 
 /** The seats of a meeting by participation id, in walking order. For the whole event, those of its first meeting with the most seats. */

@@ -1,5 +1,5 @@
-import { mayTakeFiles } from "@/lib/core/events/policy"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { mayTakeFiles } from "@/lib/core/events/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { labelOf, materialPath } from "../rules/words"

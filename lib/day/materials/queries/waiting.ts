@@ -1,6 +1,6 @@
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { CurrentEvent, Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayEditMaterials } from "../policy"

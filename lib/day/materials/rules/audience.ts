@@ -1,7 +1,7 @@
+import type { EventState } from "@/lib/core/contracts/change"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
-import type { EventState } from "@/lib/core/contracts/change"
 import { listedAt, whoComes } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import type { Material } from "../schema"

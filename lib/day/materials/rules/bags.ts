@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { EventState } from "@/lib/core/contracts/change"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Material } from "../schema"
 import type { Whereabouts } from "../schema/desk"
 import { audienceOf } from "./audience"

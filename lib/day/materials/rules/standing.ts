@@ -1,5 +1,5 @@
-import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { EventState } from "@/lib/core/contracts/change"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { MATERIAL_STATES, type Material, type MaterialState, type MaterialVersion, type NumberedCopy } from "../schema"
 import { type Audience, audienceOf } from "./audience"
 

@@ -1,8 +1,8 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Material } from "../schema"
 import { meetingOf } from "./audience"
 

@@ -1,6 +1,6 @@
 import type { Translator } from "next-intl"
-import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { timeOf } from "@/lib/kernel/zoned"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Material } from "../schema"
 import type { Whereabouts } from "../schema/desk"
 

@@ -1,5 +1,5 @@
-import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 

@@ -1,9 +1,9 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import { oncePer } from "@/lib/kernel/recent"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
 
 // How the chair calls people. A list gives a trade (工人) as readily as an office, and an office often without its unit.
 

@@ -1,6 +1,6 @@
-import type { QuorumBody } from "@/lib/day/attendance/rules/quorum"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary, kindRules } from "@/lib/core/meetings/schema/kinds"
+import type { QuorumBody } from "@/lib/day/attendance/rules/quorum"
 import { BY_HANDS, ITEM_STEPS, SAID_ONCE, SCRIPT_FRAMES } from "../data/customs"
 import { BALLOT_STEPS, oathStep, resultSteps, tellersStep } from "../data/election"
 import { type CustomStep, NEXT_ITEM, say } from "../data/steps"

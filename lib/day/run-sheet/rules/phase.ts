@@ -1,6 +1,6 @@
-import type { Interval } from "@/lib/kernel/interval"
 import { isSitting } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { RunPress } from "../schema"
 import { FINISHED, runState } from "./run"
 

@@ -1,7 +1,7 @@
-import { enumerated } from "@/lib/kernel/listed"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { BLANK } from "@/lib/day/votes/rules/sentences"
 import type { SpokenRound, SpokenVoting } from "@/lib/day/votes/schema/spoken"
+import { enumerated } from "@/lib/kernel/listed"
 import {
   ADOPT_TELLERS,
   CALL_TO_COUNT,

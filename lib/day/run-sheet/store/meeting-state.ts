@@ -1,5 +1,5 @@
-import { accept, refuse } from "@/lib/kernel/outcome"
 import type { MeetingStateAnswers } from "@/lib/core/contracts/meeting-state"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import { newId } from "@/lib/platform/new-id"
 import { liveSheetOf, marksOf } from "../queries/live"
 import { sheetWithGround } from "../queries/sheets"

@@ -1,11 +1,11 @@
 import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import type { OnChange } from "@/lib/core/contracts/change"
+import { passingRoles, preferring, staffAmong } from "@/lib/core/contracts/roles"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
-import { passingRoles, preferring, staffAmong } from "@/lib/core/contracts/roles"
-import type { OnChange } from "@/lib/core/contracts/change"
-import { wordsOf } from "@/lib/core/contracts/words"
 import { type RunContent, runContent } from "../schema"
 
 const say = wordsOf("runSheet")

@@ -1,6 +1,6 @@
-import { mayKeepRegister } from "@/lib/day/attendance/policy"
-import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

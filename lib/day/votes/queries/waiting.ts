@@ -1,6 +1,6 @@
-import { mayKeepRegister } from "@/lib/day/attendance/policy"
-import { idsWhere } from "@/lib/core/events/queries/current"
 import type { Waiting } from "@/lib/core/contracts/waiting"
+import { idsWhere } from "@/lib/core/events/queries/current"
+import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

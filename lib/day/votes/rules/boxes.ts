@@ -1,7 +1,7 @@
 import type { Say } from "next-intl"
-import type { ReportMap } from "@/lib/session/documents/schema/report"
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { Seat } from "@/lib/core/venues/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { ReportMap } from "@/lib/session/documents/schema/report"
 import type { ElectionSetup } from "../schema/election"
 
 /** The voters' seats between two aisles, or those on the stage. `number` counts from the left, as seen from the hall. */

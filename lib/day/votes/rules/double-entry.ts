@@ -1,5 +1,5 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { normaliseDigits, normaliseName } from "@/lib/core/names/rules/normalise"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { type BallotCount, type BoxCount, MARKS, type Mark, type Marks, type PostCount } from "../schema/count"
 import type { ElectionPost, KeptElection, TypedSheet } from "../schema/election"
 import { boxIdsOf } from "./boxes"

@@ -1,5 +1,5 @@
-import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import { normaliseName } from "@/lib/core/names/rules/normalise"
+import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 
 /** Two single characters with spaces between them are one name that was set wide: 张　三. */
 const WIDE_NAME = /(^|\s)(\p{Script=Han})\s+(\p{Script=Han})(?=$|[\s（(])/gu

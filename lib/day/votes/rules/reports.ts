@@ -1,7 +1,7 @@
 import type { Say } from "next-intl"
+import { listed } from "@/lib/kernel/listed"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportTable } from "@/lib/session/documents/schema/report"
-import { listed } from "@/lib/kernel/listed"
 import type { PostResult } from "../schema/count"
 import { ELECTION_PAPERS, type ElectionPaper, type ElectionPost, type KeptElection } from "../schema/election"
 import { boxIdsOf } from "./boxes"

@@ -1,6 +1,6 @@
-import { Recent } from "@/lib/kernel/recent"
 import { folded } from "@/lib/core/names/rules/folded"
 import { normaliseName, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { Recent } from "@/lib/kernel/recent"
 import type { BoxCount, CountFault } from "../schema/count"
 
 // 另选人 (地方组织法 art. 28). The tellers of each box write their names down by themselves, so one person has several spellings.

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
 import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 import type { HeadFigures } from "@/lib/day/attendance/schema/head-count"
-import { idInput } from "@/lib/core/events/schema"
 import type { BoxCount } from "./count"
 import { voteCount } from "./vote"
 

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { idInput } from "@/lib/core/events/schema"
 import { SHARES } from "@/lib/core/events/schema/shares"
+import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 
 export const VOTE_METHODS = ["hands", "device", "ballot"] as const
 export const voteCount = z.number().int().min(0).max(100_000)

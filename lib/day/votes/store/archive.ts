@@ -1,5 +1,5 @@
-import { dayOf } from "@/lib/kernel/zoned"
 import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { electionsIn } from "../queries"

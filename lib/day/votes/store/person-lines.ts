@@ -1,8 +1,9 @@
 import { z } from "zod"
-import { Prisma } from "@/lib/generated/prisma/client"
-import { listedNames } from "@/lib/session/itineraries/rules/listed-names"
-import { toMinutes } from "@/lib/kernel/interval"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { toMinutes } from "@/lib/kernel/interval"
+import { listedNames } from "@/lib/session/itineraries/rules/listed-names"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 
 const names = z.array(z.string()).catch([])
 const elections = z.array(
@@ -23,7 +24,7 @@ export const rows: PersonLines["rows"] = () => Prisma.sql`
     setup->'chiefTellers' AS "chiefTellers", setup->'tellers' AS tellers, setup->'counters' AS counters
   FROM "Election" WHERE "eventId" = e.id AND state IN ('approved', 'issued') ORDER BY id`
 
-export const lines: PersonLines["lines"] = (found, { plan, meetings, participationId }) =>
+export const lines: PersonLines<PublishedNow>["lines"] = (found, { plan, meetings, participationId }) =>
   elections.parse(found).flatMap((election): PersonLine[] => {
     const meeting = meetings.find(({ meetingId }) => meetingId === election.meetingId)
     const name = plan && listedNames(plan).get(participationId)

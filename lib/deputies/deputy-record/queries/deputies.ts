@@ -1,8 +1,8 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { keptBodies } from "@/lib/core/people/queries/joinable"
 import { db, type Tx } from "@/lib/platform/db"
 import { type Deputy, type Entry, type PointTable, pointTable } from "../schema/record"
 

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { Prisma } from "@/lib/generated/prisma/client"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { toldSince } from "./records"
 
 const news = z.array(z.object({ what: z.enum(["returned", "answered"]) }))

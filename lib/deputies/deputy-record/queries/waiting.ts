@@ -1,6 +1,6 @@
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import type { Actor } from "@/lib/kernel/actor"
-import type { Waiting } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { recordPath } from "../schema/record"

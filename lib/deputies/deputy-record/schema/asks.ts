@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { ENTRY_KINDS, pointTable, RECORD_LIMITS } from "./record"
 
 const year = z.coerce.number().int().min(1950).max(2099)

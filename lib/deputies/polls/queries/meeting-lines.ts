@@ -1,5 +1,5 @@
-import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { pollsAddress } from "../rules/address"

@@ -1,7 +1,7 @@
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { votingFor } from "@/lib/day/votes/queries"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Actor } from "@/lib/kernel/actor"
-import { votingFor } from "@/lib/day/votes/queries"
 import { projectKey } from "../rules/items"
 import { pollsWhere } from "./polls"
 import { earlierProjects, projectsOf, ratingsOf } from "./projects"

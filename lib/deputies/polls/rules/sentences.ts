@@ -1,8 +1,8 @@
 import type { Say } from "next-intl"
 import { majorityOf } from "@/lib/day/attendance/rules/quorum"
-import { listed } from "@/lib/kernel/listed"
 import type { VoteWords } from "@/lib/day/votes/rules/sentences"
 import type { Mark, SheetLayout } from "@/lib/day/votes/schema/count"
+import { listed } from "@/lib/kernel/listed"
 import type { KeptPoll } from "../schema/poll"
 import { marksNeeded, type PollResult, type ResultLine } from "./result"
 

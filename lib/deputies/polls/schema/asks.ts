@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { idInput } from "@/lib/core/events/schema"
+import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { BALLOT_COLOURS, oneElection, sheetAsk } from "@/lib/day/votes/schema/election"
 import { POLL_KINDS, POLL_LIMITS, POLL_PAPERS, pollMarks, pollRules } from "./poll"
 

@@ -1,10 +1,10 @@
 import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import type { Prisma } from "@/lib/generated/prisma/client"
-import { db, type Tx } from "@/lib/platform/db"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
 import { authorOfStandingLink, isMadeAtDesk } from "@/lib/deputies/suggestions/queries/own"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { db, type Tx } from "@/lib/platform/db"
 import type { Handling, HandlingActor, SignerActor, UnitActor } from "../schema/handling"
 
 export const isUnit = (actor: HandlingActor): actor is UnitActor => "unitId" in actor

@@ -1,7 +1,7 @@
-import type { Locale } from "@/lib/kernel/locale"
-import { wordsFor } from "@/lib/platform/messages"
 import { suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { SimilarLine } from "@/lib/deputies/suggestions/queries/similar"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
 import { classText } from "../rules/words"
 import { repliesToItems } from "./own"
 

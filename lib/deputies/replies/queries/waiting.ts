@@ -1,10 +1,10 @@
-import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
+import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
+import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import { itemText } from "../rules/words"
 import { REPLYING } from "./access"
 

@@ -1,7 +1,7 @@
 import type { Say } from "next-intl"
+import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import type { HandledItem, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
 import { keptOn } from "./state"

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { RATINGS, REPLY_CLASSES, REPLY_LIMITS, REQUEST_KINDS } from "./kinds"
 
 const id = z

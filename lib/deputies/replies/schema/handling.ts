@@ -1,6 +1,6 @@
-import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import type { CountStep } from "@/lib/core/office/schema/period"
 import type { ItemKind, UnitPart } from "@/lib/deputies/suggestions/schema/item"
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import type { DECISIONS, Rating, ReplyClass, RequestKind } from "./kinds"
 
 /** A unit behind its standing link, and a person behind theirs. */

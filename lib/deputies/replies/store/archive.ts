@@ -1,7 +1,7 @@
 import type { ArchivePaper, NounArchive } from "@/lib/core/contracts/archive"
+import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { REPLYING } from "../queries/access"
 import { handlingsWhere } from "../queries/handlings"
 import { owesReply } from "../rules/state"

@@ -1,7 +1,7 @@
 import type { z } from "zod"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { assignUnits, endAssignments } from "@/lib/deputies/suggestions/store/assign"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isUnit } from "../queries/access"
 import { handlingsWhere } from "../queries/handlings"
 import { unitNames } from "../queries/pages"

@@ -1,6 +1,6 @@
-import { wordsFor } from "@/lib/platform/messages"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { tellSigners } from "@/lib/deputies/suggestions/store/tell"
+import { wordsFor } from "@/lib/platform/messages"
 import type { OpenHandling } from "./open"
 
 type News = "replied" | "corrected" | "removed" | "reported" | "hard" | "moved" | "key"

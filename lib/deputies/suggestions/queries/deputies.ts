@@ -1,5 +1,5 @@
-import { outOfOffice, suspendedAt } from "@/lib/day/attendance/rules/mandates"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { outOfOffice, suspendedAt } from "@/lib/day/attendance/rules/mandates"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import { countedAt, countMotion } from "../rules/signers"

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 
 const found = z.array(

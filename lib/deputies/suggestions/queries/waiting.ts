@@ -1,7 +1,7 @@
-import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
+import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { fallsShort } from "../rules/signers"

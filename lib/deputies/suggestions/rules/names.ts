@@ -1,5 +1,5 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { ListedDeputy } from "../schema/intake"
 
 /** A name as staff type it: with the delegation, or else the unit, where the list has a namesake. */

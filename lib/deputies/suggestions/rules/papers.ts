@@ -1,7 +1,7 @@
-import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { fullDayLabel, stampOf, timeOf } from "@/lib/kernel/zoned"
+import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { Intake } from "../schema/intake"
 import { ITEM_KINDS, type Item, type MotionCount, STANDING_STATES } from "../schema/item"
 import { fallsShort, isPastDeadline, leadOf, signedBy } from "./signers"

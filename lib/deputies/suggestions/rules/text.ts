@@ -1,7 +1,7 @@
+import { folded } from "@/lib/core/names/rules/folded"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { folded } from "@/lib/core/names/rules/folded"
 import { ITEM_LIMITS, type ItemKind, type ItemText, TEXT_PARTS } from "../schema/item"
 
 const TEXT_FIELDS = ["title", ...TEXT_PARTS] as const

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { ITEM_KINDS, ITEM_LIMITS, ITEM_STATES, MOTION_PROPOSALS } from "./item"
 import { suggestionSettings } from "./settings"
 

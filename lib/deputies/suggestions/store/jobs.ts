@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { Job } from "@/lib/core/contracts/noun"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
-import type { Job } from "@/lib/core/contracts/noun"
 import { db, inTransaction } from "@/lib/platform/db"
 import { motionCounts } from "../queries/deputies"
 import { readItems } from "../queries/items"

@@ -1,9 +1,9 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { phraseOf } from "@/lib/kernel/when/find"
-import { readingsOf } from "@/lib/kernel/when/meaning"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { phraseOf } from "@/lib/kernel/when/find"
+import { readingsOf } from "@/lib/kernel/when/meaning"
 import type { WrittenDue } from "../schema/asks"
 import type { Counting } from "../schema/item"
 

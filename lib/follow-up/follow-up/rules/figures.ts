@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type Ending, type Item, isStillOpen } from "../schema/item"
 import { COLOURS, type Colour, type Lamp, lampOf } from "./lamp"
 import { daysLate } from "./standing"

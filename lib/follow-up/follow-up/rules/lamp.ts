@@ -1,6 +1,6 @@
-import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { type Item, isAtWork, type Standing } from "../schema/item"
 
 /** 红牌, 黄牌, 蓝牌, the gravest first. */

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
 import { dayPeriod } from "@/lib/core/office/schema/period"
+import type { Actor } from "@/lib/kernel/actor"
 
 /** 会议决定, 领导批示, 视察表态, 审议意见, 年度计划, 代表建议, 答复承诺, 民生实事, and anything else. */
 export const SOURCE_KINDS = [

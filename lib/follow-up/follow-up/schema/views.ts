@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { ITEM_LIMITS } from "./asks"
 
 /** 须关注, 在我手中, 在办, and those that have ended. */

@@ -1,6 +1,6 @@
+import type { Job } from "@/lib/core/contracts/noun"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
-import type { Job } from "@/lib/core/contracts/noun"
 import { inTransaction } from "@/lib/platform/db"
 import { AT_WORK } from "../schema/item"
 import { openBooks } from "./books"

@@ -1,5 +1,5 @@
-import type { ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import { listed } from "@/lib/kernel/listed"
+import type { ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import {
   closedOf,
   type Figures,

@@ -1,9 +1,9 @@
 import { deadAmong } from "@/lib/core/directory/queries/deaths"
-import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
-import type { Actor } from "@/lib/kernel/actor"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import type { CountStep } from "@/lib/core/office/schema/period"
+import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
+import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { Answering, MinutesDesk } from "./minutes"
 

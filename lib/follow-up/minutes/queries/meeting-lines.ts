@@ -1,5 +1,5 @@
-import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadMinutes, mayWriteMinutes } from "../policy"

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { Prisma } from "@/lib/generated/prisma/client"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { ownBulletins } from "./bulletins"
 
 /** The delegations that the person records for or may head, with all that changes their lines. */

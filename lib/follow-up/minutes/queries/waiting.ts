@@ -1,7 +1,7 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadMinutes, mayWriteMinutes } from "../policy"

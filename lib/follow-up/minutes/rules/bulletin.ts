@@ -1,8 +1,8 @@
+import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
+import type { Participant } from "@/lib/core/people/schema"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { titleLines } from "@/lib/session/letters/rules/paper"
 import type { MinutesPaper } from "@/lib/session/letters/schema/paper"
-import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
-import type { Participant } from "@/lib/core/people/schema"
 import { writtenDay } from "./paper"
 
 export const paragraphsOf = (text: string): string[] => text.split("\n").flatMap((line) => line.trim() || [])

@@ -1,5 +1,5 @@
-import { enumerated } from "@/lib/kernel/listed"
 import type { Category } from "@/lib/core/people/schema"
+import { enumerated } from "@/lib/kernel/listed"
 import type { NameList } from "../schema/minutes"
 
 /** Somebody whom the meeting was for, or who came. */

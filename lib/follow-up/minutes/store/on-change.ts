@@ -1,9 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { accept } from "@/lib/kernel/outcome"
-import { passingRoles } from "@/lib/core/contracts/roles"
 import type { OnChange } from "@/lib/core/contracts/change"
+import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { partOf } from "@/lib/core/presence/rules/scope"
+import { accept } from "@/lib/kernel/outcome"
 
 const say = wordsOf("minutes")
 

@@ -1,13 +1,13 @@
-import { nameablePeople } from "@/lib/schedule/bookings/queries/people"
+import type { OfficeCalendar } from "@/lib/core/contracts/calendar"
+import { NEIGHBOUR } from "@/lib/core/holds/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { sourceLabel } from "@/lib/kernel/sentence"
-import { NEIGHBOUR } from "@/lib/core/holds/schema"
-import type { OfficeCalendar } from "@/lib/core/contracts/calendar"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { nameablePeople } from "@/lib/schedule/bookings/queries/people"
 import { mayAskForTime } from "../policy"
 
 /** When neighbours have our people, for readers who may plan with those. */

@@ -1,5 +1,5 @@
-import { listed, phrases } from "@/lib/kernel/listed"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { listed, phrases } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayAskForTime } from "../policy"

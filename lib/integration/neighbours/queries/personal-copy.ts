@@ -1,5 +1,5 @@
-import { fromMinutes } from "@/lib/kernel/interval"
 import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { busyTimes } from "../schema/busy"

@@ -1,7 +1,7 @@
 import { subHours } from "date-fns"
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, momentLabel } from "@/lib/kernel/zoned"
-import type { Waiting } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayAskForTime, mayKeepNeighbours } from "../policy"

@@ -1,8 +1,8 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { Neighbour } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayKeepNeighbours } from "../policy"
 

@@ -1,9 +1,9 @@
-import type { Prisma } from "@/lib/generated/prisma/client"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 
 type Asked = {
   period: Interval

@@ -1,7 +1,7 @@
 import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Screen } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { mayEditOffice } from "@/lib/core/office/policy"
 import { db } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
 

@@ -1,5 +1,5 @@
-import { GROUNDS, nameCard } from "@/lib/session/documents/rules/cards/name-cards"
 import { aside } from "@/lib/platform/aside"
+import { GROUNDS, nameCard } from "@/lib/session/documents/rules/cards/name-cards"
 import type { CardLook } from "../schema"
 
 /** A card is laid out as if it were printed this wide (millimetres), and then scaled. */

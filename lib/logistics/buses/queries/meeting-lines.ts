@@ -1,5 +1,5 @@
-import { clauses } from "@/lib/kernel/listed"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { clauses } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { BusPart } from "../facts"
 import { mayReadLogistics } from "../policy"

@@ -1,10 +1,11 @@
 import { z } from "zod"
-import { Prisma } from "@/lib/generated/prisma/client"
-import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import { toMinutes } from "@/lib/kernel/interval"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
-import type { PersonLine, PersonLines, PersonNow } from "@/lib/core/contracts/person-lines"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { toMinutes } from "@/lib/kernel/interval"
 import { inMinutes } from "@/lib/platform/sql-minutes"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { legTime } from "../rules/shuttles"
 import { LEGS } from "../schema"
 import { PICK_UP_ORIGIN } from "../schema/arrival"
@@ -51,7 +52,10 @@ export const rows: PersonLines["rows"] = () => Prisma.sql`
 const STILL_FETCHED = 90
 
 /** The next departure of the person's buses, by the published times. */
-function nextRide(runs: readonly z.output<typeof ownRun>[], { plan, participationId, now }: PersonNow): PersonLine[] {
+function nextRide(
+  runs: readonly z.output<typeof ownRun>[],
+  { plan, participationId, now }: PublishedNow,
+): PersonLine[] {
   if (!plan || runs.length === 0) return []
   const tree = meetingTree(plan.meetings)
   const isAway = ({ away = [] }: SnapshotMeeting): boolean =>
@@ -82,7 +86,7 @@ function nextRide(runs: readonly z.output<typeof ownRun>[], { plan, participatio
     })
 }
 
-export const lines: PersonLines["lines"] = (found, person) =>
+export const lines: PersonLines<PublishedNow>["lines"] = (found, person) =>
   own.parse(found).flatMap(({ runs, leads, arrival }): PersonLine[] => {
     const ride = nextRide(runs, person)
     const leading = { key: "personLines.leads", values: { bus: leads ?? "" } }

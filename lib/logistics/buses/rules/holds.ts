@@ -1,6 +1,6 @@
-import { contains, type Interval } from "@/lib/kernel/interval"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { contains, type Interval } from "@/lib/kernel/interval"
 import type { BusRun, Shuttle } from "../schema"
 import { runTime } from "./shuttles"
 

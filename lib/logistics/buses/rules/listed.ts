@@ -1,6 +1,6 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { Participant } from "@/lib/core/people/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 
 /** The people whom a form has chosen, each once. Refusals: nobody_ticked, no_such_person. */
 export function listedAmong(participants: readonly Participant[], ids: readonly string[]): Outcome<Participant[]> {

@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Arrival, PickUp } from "../schema/arrival"
 
 /** Nobody waits at a station for others longer than this (minutes). */

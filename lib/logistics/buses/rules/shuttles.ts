@@ -1,11 +1,11 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import type { Interval } from "@/lib/kernel/interval"
-import { oncePer } from "@/lib/kernel/recent"
 import { familyOf } from "@/lib/core/meetings/rules/tree"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Interval } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
 import {
   type Bus,
   type BusContext,

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { idInput } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 import { BOARDING_MARKS, LEGS } from "."
 

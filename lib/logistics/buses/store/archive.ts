@@ -1,7 +1,7 @@
-import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import { busPaperAsk } from "../schema/asks"
 import { printBuses } from "./paper"
 

@@ -1,8 +1,8 @@
 import { holdVehicle } from "@/lib/cars/cars/store/holds"
+import type { Writing } from "@/lib/core/contracts/change"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
-import type { Writing } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import { BUS_HOLD, spansInUse } from "../rules/holds"
 

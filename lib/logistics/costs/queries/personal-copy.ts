@@ -1,5 +1,5 @@
-import { yuanText } from "@/lib/kernel/money"
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { yuanText } from "@/lib/kernel/money"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

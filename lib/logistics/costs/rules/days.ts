@@ -1,9 +1,9 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { fromMinutes } from "@/lib/kernel/interval"
 
 export type ExpectedPeople = {
   readonly event: Pick<EventHead, "startsOn" | "endsOn" | "zone">

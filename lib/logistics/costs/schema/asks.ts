@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { fenOf } from "@/lib/kernel/money"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { COST_PARTS, STAGES } from "."
 
 const typed = z.string().trim().max(20)

@@ -1,5 +1,5 @@
-import { isVisit } from "@/lib/core/events/schema"
 import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
+import { isVisit } from "@/lib/core/events/schema"
 import { wordsFor } from "@/lib/platform/messages"
 import { costsFor } from "../queries/costs"
 import { printCosts } from "./papers"

@@ -1,5 +1,5 @@
-import type { Locale } from "@/lib/kernel/locale"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 
 /** Words a person's delegation, or else their category: those who are lodged together. */

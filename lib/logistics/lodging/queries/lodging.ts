@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
-import { db, type Tx } from "@/lib/platform/db"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { db, type Tx } from "@/lib/platform/db"
 import { type LodgingRows, lodgingFacts, type PeoplePart } from "../facts"
 import { bedsInOrder } from "../rules/order"
 import type { Beds, Lodging, TakenRoom } from "../schema"

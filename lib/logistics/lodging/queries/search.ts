@@ -1,6 +1,6 @@
+import type { NounSearch } from "@/lib/core/contracts/search"
 import { mayReadFindings } from "@/lib/core/events/policy"
 import { listed } from "@/lib/kernel/listed"
-import type { NounSearch } from "@/lib/core/contracts/search"
 import { db } from "@/lib/platform/db"
 import { labelKey } from "../rules/labels"
 

@@ -1,8 +1,8 @@
 import type { Translator } from "next-intl"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { listed } from "@/lib/kernel/listed"
 import type { HandbookAsk, HandbookTable } from "@/lib/core/contracts/handbook"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
 import type { Beds } from "../schema"
 import { lodgedOf } from "./nights"
 

@@ -1,6 +1,6 @@
+import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
-import type { Participant } from "@/lib/core/people/schema"
 import type { HotelRoom, Lodging, Need, Nights, Stay } from "../schema"
 import type { Guest, GuestRoom } from "../schema/allocation"
 import type { Placement } from "../schema/asks"

@@ -1,8 +1,8 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { idInput } from "@/lib/core/events/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { importChoices } from "@/lib/kernel/sheets/import"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { LABEL_LIMIT, MOST_BEDS, MOST_GUESTS, MOST_NIGHTS, MOST_ROOMS, NAME_LIMIT } from "."
 
 const inEvent = z.object({ eventId: idInput })

@@ -1,8 +1,8 @@
 import { z } from "zod"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 
 const stays = z.array(
   z.object({ hotel: z.string(), number: z.string(), arrivesOn: z.string(), leavesOn: z.string(), zone: z.string() }),

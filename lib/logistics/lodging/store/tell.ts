@@ -1,6 +1,6 @@
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { roomNamer } from "../rules/words"

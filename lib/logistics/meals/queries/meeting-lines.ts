@@ -1,6 +1,6 @@
-import { mayReadLogistics } from "@/lib/logistics/buses/policy"
-import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { mayReadLogistics } from "@/lib/logistics/buses/policy"
 import { wordsFor } from "@/lib/platform/messages"
 import type { MealPart } from "../facts"
 import { orderState } from "../rules/orders"

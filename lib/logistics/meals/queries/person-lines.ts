@@ -1,8 +1,9 @@
 import { z } from "zod"
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { inMinutes } from "@/lib/platform/sql-minutes"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { waveStart } from "../rules/waves"
 
 const sittings = z.array(
@@ -36,7 +37,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   ORDER BY s."startsAt", s.id`
 
 /** The next meal of somebody who still has a meeting to go to, with the time of their wave. */
-export const lines: PersonLines["lines"] = (found, { now, plan, meetings }) => {
+export const lines: PersonLines<PublishedNow>["lines"] = (found, { now, plan, meetings }) => {
   const timed = sittings.parse(found).flatMap((sitting) => {
     const { startsAt, endsAt, cancelled } = plan?.meetings.find(({ id }) => id === sitting.meetingId) ?? {}
     if (cancelled || (sitting.ofMeeting && !meetings.some(({ meetingId }) => meetingId === sitting.meetingId)))

@@ -1,6 +1,6 @@
-import { mayPlanLogistics } from "@/lib/logistics/buses/policy"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { mayPlanLogistics } from "@/lib/logistics/buses/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { ORDER_AHEAD } from "../rules/orders"

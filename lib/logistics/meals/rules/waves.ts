@@ -1,7 +1,7 @@
-import { partyKey } from "@/lib/logistics/buses/rules/propose"
+import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Interval } from "@/lib/kernel/interval"
-import type { Participant } from "@/lib/core/people/schema"
+import { partyKey } from "@/lib/logistics/buses/rules/propose"
 import type { CountedSitting, Wave } from "../schema"
 import { servingsOf } from "./orders"
 

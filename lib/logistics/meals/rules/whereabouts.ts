@@ -1,8 +1,8 @@
-import { ridesOf, runTime } from "@/lib/logistics/buses/rules/shuttles"
-import type { BusFacts, Shuttle } from "@/lib/logistics/buses/schema"
 import { fromMinutes, type Interval, overlaps, uncovered } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { ridesOf, runTime } from "@/lib/logistics/buses/rules/shuttles"
+import type { BusFacts, Shuttle } from "@/lib/logistics/buses/schema"
 import { sleepsOn } from "@/lib/logistics/lodging/rules/nights"
 import type { Lodging } from "@/lib/logistics/lodging/schema"
 

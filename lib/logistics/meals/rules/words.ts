@@ -1,10 +1,10 @@
 import type { Translator } from "next-intl"
-import { partyNames } from "@/lib/logistics/buses/rules/words"
+import type { Participant } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, spanLabel, timeOf } from "@/lib/kernel/zoned"
-import type { Participant } from "@/lib/core/people/schema"
+import { partyNames } from "@/lib/logistics/buses/rules/words"
 import type { CountedSitting, Sitting, Wave } from "../schema"
 import { wavesOf } from "./waves"
 

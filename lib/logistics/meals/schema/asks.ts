@@ -1,8 +1,8 @@
 import { z } from "zod"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { DIETS } from "@/lib/core/people/schema/fields"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 import { AUDIENCES, MEAL_CHOICES, MEAL_STYLES } from "."
 

@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
-import type { Writing } from "@/lib/core/contracts/change"
 import type { Sitting, SittingPlan } from "../schema"
 
 type SittingWrite = Pick<SittingPlan, "name" | "from" | "to"> &

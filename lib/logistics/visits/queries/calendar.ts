@@ -1,6 +1,6 @@
+import type { OfficeCalendar, OfficeEntry } from "@/lib/core/contracts/calendar"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import type { OfficeCalendar, OfficeEntry } from "@/lib/core/contracts/calendar"
 import { db } from "@/lib/platform/db"
 import { mayReadVisits } from "../policy"
 

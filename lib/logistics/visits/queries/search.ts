@@ -1,5 +1,5 @@
-import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { visibleEvents } from "@/lib/core/events/queries/list"
 import { db } from "@/lib/platform/db"
 import { mayReadVisits } from "../policy"
 import { daysText } from "../rules/words"

@@ -1,7 +1,7 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { yuanText } from "@/lib/kernel/money"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadVisits } from "../policy"

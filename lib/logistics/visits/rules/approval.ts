@@ -1,5 +1,5 @@
-import { officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import type { ApprovalState, Visit, VisitState } from "../schema"
 
 /** What an approval is given for. Trips are priced only afterwards. */

@@ -1,6 +1,6 @@
-import { inForceOn } from "@/lib/logistics/costs/rules/quotas"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { minuteOfDay, type Zone } from "@/lib/kernel/zoned"
+import { inForceOn } from "@/lib/logistics/costs/rules/quotas"
 import type { ReceptionStandard, Visit, VisitMeal, VisitStop } from "../schema"
 
 /** A county's standard for guests from outside. It holds until the office enters its own. */

@@ -1,7 +1,7 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readNameLines } from "@/lib/core/people/rules/import/name-lines"
 import { parseRow } from "@/lib/core/people/rules/import/row"
 import type { PersonValues } from "@/lib/core/people/schema"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 
 const LIST = { index: 0, name: "", category: "INVITED", mapping: {} } as const
 const SHOWN = 60

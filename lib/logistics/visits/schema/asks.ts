@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { seenRevision, yuanRate } from "@/lib/logistics/costs/schema/asks"
-import { reportFormat } from "@/lib/session/documents/schema/report"
 import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
-import { MOST_BEDS } from "@/lib/logistics/lodging/schema"
 import { FIELDS } from "@/lib/core/people/schema/fields"
+import { seenRevision, yuanRate } from "@/lib/logistics/costs/schema/asks"
+import { MOST_BEDS } from "@/lib/logistics/lodging/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { LETTER_KINDS, MOST_VISIT_PEOPLE, VISIT_KINDS } from "."
 
 const words = (most: number) => z.string().trim().max(most)

@@ -1,5 +1,5 @@
-import { isVisit } from "@/lib/core/events/schema"
 import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { isVisit } from "@/lib/core/events/schema"
 import { wordsFor } from "@/lib/platform/messages"
 import { visitFor } from "../queries/visit"
 import { VISIT_PAPERS } from "../schema/asks"

@@ -1,6 +1,6 @@
-import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
 import type { EventHead } from "@/lib/core/events/schema"
 import { toMinutes } from "@/lib/kernel/interval"
+import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
 import type { Loss } from "../rules/from-plan/candidates"
 import { type Rearrangement, withoutRoom } from "../rules/without-room"
 

@@ -1,6 +1,6 @@
+import { chance, type Dice, whole } from "@/lib/kernel/dice"
 import type { Arranged, Assignment, Problem } from "../schema"
 import { type Compiled, compile } from "./compile"
-import { chance, type Dice, whole } from "@/lib/kernel/dice"
 import { HARD } from "./packed"
 import { scoreOf } from "./score"
 import { softAlone } from "./soft"

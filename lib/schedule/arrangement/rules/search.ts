@@ -1,6 +1,6 @@
+import { chance, type Dice } from "@/lib/kernel/dice"
 import type { Arranged, Assignment, Problem, Score } from "../schema"
 import { compile } from "./compile"
-import { chance, type Dice } from "@/lib/kernel/dice"
 import { layOut } from "./greedy"
 import { draw, judgeMove, judgeMoveSoft, make, noMove } from "./moves"
 import { HARD, hardOf } from "./packed"

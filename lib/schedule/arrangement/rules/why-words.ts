@@ -1,7 +1,7 @@
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
-import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { LOSS } from "./from-plan/candidates"
 import type { MoveReason } from "./from-plan/reasons"
 

@@ -1,9 +1,9 @@
-import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { isSamePlace } from "@/lib/core/meetings/rules/steps"
 import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import type { Opened } from "@/lib/core/meetings/store/open"
 import { checkStandings, type Standing, writeMoved } from "@/lib/core/meetings/store/write-moved"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 
 /**

@@ -1,7 +1,7 @@
+import { canEditVenues } from "@/lib/core/venues/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
-import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { mayCloseRoom, mayReadBookings, maySeeAppointment } from "../policy"
 
 export type AppointmentDto = {

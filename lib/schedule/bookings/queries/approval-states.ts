@@ -1,6 +1,6 @@
+import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { mayDecide } from "../policy"
 import type { ApprovalState } from "../schema"
 

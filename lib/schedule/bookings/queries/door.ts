@@ -1,6 +1,6 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { SystemActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { RoomEntry } from "../schema"
 import { publishedTitles } from "./published-titles"
 import { roomFacts } from "./room-facts"

@@ -1,5 +1,5 @@
-import type { Actor } from "@/lib/kernel/actor"
 import { keptBodies, NO_GUEST } from "@/lib/core/people/queries/joinable"
+import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 
 /** People the actor may add to a booking or appointment: those of their events and bodies, or everybody for administrators. */

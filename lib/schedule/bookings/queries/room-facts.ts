@@ -1,6 +1,6 @@
-import { Prisma } from "@/lib/generated/prisma/client"
 import { completeSettings } from "@/lib/core/office/queries/settings"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import type { RoomFacts } from "../rules/facts"
 

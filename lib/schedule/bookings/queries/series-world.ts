@@ -1,6 +1,6 @@
+import type { OfficeSettings } from "@/lib/core/office/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import type { Interval } from "@/lib/kernel/interval"
-import type { OfficeSettings } from "@/lib/core/office/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import { byRoom, type SeriesWorld } from "../rules/clash"
 import { roomFacts } from "./room-facts"

@@ -1,7 +1,7 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { spanLabel } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { confirmRoom } from "../store/confirmations"

@@ -1,6 +1,6 @@
 import { maySeeEvent } from "@/lib/core/events/policy"
-import type { Actor } from "@/lib/kernel/actor"
 import { AS_PUBLISHED } from "@/lib/core/holds/schema"
+import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { mayReadBookings } from "../policy"
 import type { RoomFacts, Standing } from "../rules/facts"

@@ -1,8 +1,8 @@
+import type { OwnDays } from "@/lib/core/office/schema"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { Interval } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { OwnDays } from "@/lib/core/office/schema"
 import type { BookingRefusal } from "../schema"
 import { isOpen, type OpeningFacts } from "./opening"
 

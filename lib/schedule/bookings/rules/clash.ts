@@ -1,6 +1,6 @@
+import type { OwnDays } from "@/lib/core/office/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
-import type { OwnDays } from "@/lib/core/office/schema"
 import type { OccurrenceClash } from "../schema"
 import { holdWithMargins, type RoomFacts, type Standing } from "./facts"
 import { isOpen, onDayOff } from "./opening"

@@ -1,8 +1,8 @@
-import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
 
 export type OpeningFacts = { opensAt: number; closesAt: number; openDays: string }
 type Slot = { from: number; to: number }

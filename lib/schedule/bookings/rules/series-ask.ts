@@ -1,5 +1,5 @@
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type BookingFields, type BookingRefusal, MAX_BOOKING_MINUTES } from "../schema"
 import { expandRule, type RuleOccurrence } from "./recurrence"
 import { spokenSlot } from "./slot"

@@ -1,9 +1,9 @@
 import { z } from "zod"
+import type { OnChange, Responder } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { textIn } from "@/lib/kernel/worded"
-import type { OnChange, Responder } from "@/lib/core/contracts/change"
-import { wordsOf } from "@/lib/core/contracts/words"
 import { closeRoom, removeClosure } from "./closures"
 
 const say = wordsOf("bookings")

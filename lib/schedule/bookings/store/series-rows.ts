@@ -1,6 +1,6 @@
+import { lockRooms } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { lockRooms } from "@/lib/core/holds/store/transaction"
 import type { Tx } from "@/lib/platform/db"
 import { roomFacts } from "../queries/room-facts"
 import type { RoomFacts } from "../rules/facts"

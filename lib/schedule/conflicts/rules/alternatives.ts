@@ -1,6 +1,6 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { oncePer, Recent } from "@/lib/kernel/recent"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Finding } from "../schema"
 import { isCrowd } from "./crowds"
 import { askOfMeeting } from "./finder/ask"

@@ -1,5 +1,5 @@
-import { type Interval, overlaps } from "@/lib/kernel/interval"
 import type { RoomHold } from "@/lib/core/meetings/rules/holds"
+import { type Interval, overlaps } from "@/lib/kernel/interval"
 import type { Finding } from "../schema"
 import { crowdsIn, linksOf, MOST_AT_ONCE, spanOf } from "./crowds"
 import { makeFinding } from "./make-finding"

@@ -1,6 +1,6 @@
 import type { EventSettings } from "@/lib/core/events/schema"
-import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import { type ConflictSettings, FINDING_KINDS, type FindingKind } from "../schema"
 
 type Chosen = Readonly<Record<string, SeverityChoice>>

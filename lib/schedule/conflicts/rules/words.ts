@@ -1,6 +1,6 @@
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Finding } from "../schema"
 import type { Alternative } from "./alternatives"
 import type { Prepared } from "./prepare"

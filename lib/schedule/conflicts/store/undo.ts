@@ -1,11 +1,11 @@
-import type { UserActor } from "@/lib/kernel/actor"
-import { accept, refuse } from "@/lib/kernel/outcome"
 import { turned } from "@/lib/core/meetings/rules/changes"
 import { meetingStep } from "@/lib/core/meetings/schema/step"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { turnMeetings } from "@/lib/core/meetings/store/turn"
 import { laterEntry } from "@/lib/core/undo-steps/queries/later"
 import type { Turn } from "@/lib/core/undo-steps/store/turn"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import { changePlan } from "./change-plan"
 
 /** Changes of meetings, judged by the rules that refuse saving. */

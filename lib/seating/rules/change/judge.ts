@@ -1,5 +1,5 @@
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Participant } from "@/lib/core/people/schema"
+import { blocksPublishing } from "@/lib/kernel/severity"
 import type { SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../../schema"
 import { checkSeating } from "../check"
 import { asRequired, checkConstraints } from "../check-constraints"

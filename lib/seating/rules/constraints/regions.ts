@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { blockOf } from "./breaches"
 import type { SeatRule } from "./seat-rules"
 

@@ -1,7 +1,7 @@
-import { oncePer } from "@/lib/kernel/recent"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { oncePer } from "@/lib/kernel/recent"
 import type { SeatHallInput } from "../../schema"
 import type { Where, Who } from "../../schema/constraint"
 import { attendingOf } from "../attending"

@@ -1,5 +1,5 @@
-import { oncePer } from "@/lib/kernel/recent"
 import type { Participant } from "@/lib/core/people/schema"
+import { oncePer } from "@/lib/kernel/recent"
 import { blockOf } from "../constraints/breaches"
 import type { Placed } from "../constraints/placed"
 import { type Change, HARD, type Score } from "./score"

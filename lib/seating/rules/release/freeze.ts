@@ -1,5 +1,4 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openPart } from "@/lib/core/people/rules/open-part"
 import type { Participant } from "@/lib/core/people/schema"
@@ -8,6 +7,7 @@ import { frozenLists } from "@/lib/core/presence/rules/meeting-lists"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { SeatTaken } from "../../schema"
 import type { ReleaseSeat, ReleaseSnapshot } from "../../schema/release"
 

@@ -1,7 +1,7 @@
 import type { EventPart } from "@/lib/core/findings/rules/details"
+import type { Tx } from "@/lib/platform/db"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import type { Tx } from "@/lib/platform/db"
 import { comparedVersions, type PrintRows } from "../facts"
 
 /** The published plans with which the prints are compared, by their numbers. Callers check permissions. */

@@ -1,7 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
-import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -11,7 +11,7 @@ import { seatDifferences } from "@/lib/seating/rules/release/difference"
 import { isOpen } from "@/lib/seating/rules/release/flow"
 import { type ReadingOrder, type ReadRow, readAloud } from "@/lib/seating/rules/release/read-aloud"
 import type { ReleaseHead, SeatDifference, SeatedList } from "@/lib/seating/schema/release"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import type { SeatState } from "../schema/states"
 
 export type SeatComparison = { from: SeatState | null; to: SeatState; people: SeatDifference[]; listed: number }

@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { countedStale, type StaleMeeting, staleAmong } from "../rules/printed/outdated"
 import type { StalePrints } from "../schema/printed"
 import { printedRecords } from "./prints"

@@ -1,8 +1,8 @@
+import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { db, type Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { type StaleWhole, staleSince } from "../rules/printed/outdated"
 
 /** Compares the newest published version with those from which schedule and slips were last printed. */

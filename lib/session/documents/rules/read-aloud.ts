@@ -1,6 +1,6 @@
-import { type ReadingOrder, readAloud } from "@/lib/seating/rules/release/read-aloud"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
+import { type ReadingOrder, readAloud } from "@/lib/seating/rules/release/read-aloud"
 import type { ReadAloudDocument } from "../schema/lists"
 import { headOf, meetingOf, type Paper, placeWords, rankWords, timeWords } from "./paper"
 

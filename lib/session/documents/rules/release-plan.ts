@@ -1,5 +1,5 @@
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { ReleaseSnapshot } from "@/lib/seating/schema/release"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** Converts a release to a plan with one meeting, so that all seating documents can be printed from it. */
 export function planOfRelease(release: ReleaseSnapshot): PlanSnapshot {

@@ -1,5 +1,5 @@
-import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { shortDay, spanLabel } from "@/lib/kernel/zoned"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ScheduleDocument } from "../schema"
 import { type Paper, peopleById, placeWords } from "./paper"
 

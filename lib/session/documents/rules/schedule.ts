@@ -1,5 +1,5 @@
-import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { dayOf, fullDayLabel, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ScheduleDocument, ScheduleRow } from "../schema"
 import { PARTS_OF_DAY } from "../schema/weekly"
 import { ems, POINTS_PER_MM } from "./fit"

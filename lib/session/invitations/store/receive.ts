@@ -1,17 +1,17 @@
 import { openChannels } from "@/lib/core/channels/queries"
 import { noteChannel } from "@/lib/core/channels/store"
+import { takeBounce } from "@/lib/core/notices/store/settle"
+import { answerFields } from "@/lib/core/presence/schema"
+import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { refuse } from "@/lib/kernel/outcome"
 import { storable } from "@/lib/kernel/storable"
-import { takeBounce } from "@/lib/core/notices/store/settle"
 import type { CalendarReply } from "@/lib/platform/channels/incoming"
 import { readMailbox } from "@/lib/platform/channels/mailbox"
 import { db, inTransaction } from "@/lib/platform/db"
 import { reasonOf } from "@/lib/platform/log"
 import { wordsFor } from "@/lib/platform/messages"
-import { answerFields } from "@/lib/core/presence/schema"
-import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 
 /** Takes a calendar's yes as coming to that meeting, and its no as a request for leave. Not from another address, and not for an older time. */
 async function takeReply({ uid, sequence, email, state, comment }: CalendarReply, now: Date): Promise<boolean> {

@@ -1,10 +1,11 @@
+import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { toMinutes } from "@/lib/kernel/interval"
 import { itemsOf } from "@/lib/kernel/listed"
-import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { listedNames } from "../rules/listed-names"
 
 /** The next meeting that the person chairs, the next at which they speak, and a seat that was given up with their leave. */
-export const lines: PersonLines["lines"] = (_, { plan, meetings, participationId }) => {
+export const lines: PersonLines<PublishedNow>["lines"] = (_, { plan, meetings, participationId }) => {
   if (!plan) return []
   const name = listedNames(plan).get(participationId) ?? ""
   const all = meetings

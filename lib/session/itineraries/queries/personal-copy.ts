@@ -1,5 +1,5 @@
-import { stampOf } from "@/lib/kernel/zoned"
 import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "../rules/change-words"

@@ -1,8 +1,8 @@
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { type HallGeometry, hallDescription } from "@/lib/core/venues/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { Recent } from "@/lib/kernel/recent"
 import { db } from "@/lib/platform/db"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import { type HallGeometry, hallDescription } from "@/lib/core/venues/schema"
 import { planFormat } from "../schema/plan"
 
 /** Published versions never change, so what was read of them is kept. The oldest are dropped. */

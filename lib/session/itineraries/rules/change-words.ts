@@ -1,9 +1,9 @@
 import type { Translator } from "next-intl"
+import { seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import type { Locale } from "@/lib/kernel/locale"
 import { textIn } from "@/lib/kernel/worded"
 import { dayLabel, dayOf, spanLabel, timeOf } from "@/lib/kernel/zoned"
-import { seatValues } from "@/lib/core/venues/rules/seat-name"
-import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import type { Change, ItineraryEntry } from "../schema"
 
 export type ChangeParts = {

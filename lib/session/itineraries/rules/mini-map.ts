@@ -1,6 +1,6 @@
-import { oncePer } from "@/lib/kernel/recent"
 import { nearestDoor } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { oncePer } from "@/lib/kernel/recent"
 
 const UNIT = 6
 

@@ -1,7 +1,7 @@
-import { toMinutes } from "@/lib/kernel/interval"
 import { isUuid, type Outgoing, type OutgoingMeeting } from "@/lib/core/meetings/rules/exchange/write/outgoing"
 import { type KindLabels, usualWord } from "@/lib/core/meetings/schema/kinds"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 
 const minutes = (iso: string | null): number | null => (iso === null ? null : toMinutes(new Date(iso)))

@@ -1,7 +1,7 @@
-import { toMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
 import { isSitting, phaseAt, type ShownPhase } from "@/lib/core/meeting-state/rules"
 import { type MeetingStates, NO_STATE } from "@/lib/core/meeting-state/schema"
+import { toMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { ItineraryEntry } from "../schema"
 
 export type OwnDay = { day: string; entries: ItineraryEntry[] }

@@ -1,5 +1,4 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openPart } from "@/lib/core/people/rules/open-part"
@@ -8,6 +7,7 @@ import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { frozenLists } from "@/lib/core/presence/rules/meeting-lists"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 
 export type DraftRows = {

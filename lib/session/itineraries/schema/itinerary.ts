@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { frozenFormat } from "@/lib/kernel/frozen"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+import { frozenFormat } from "@/lib/kernel/frozen"
 
 const role = z.enum(["ATTEND", "CHAIR", "SPEAK", "SERVE"])
 

@@ -1,10 +1,10 @@
 import { z } from "zod"
 import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
-import { frozenFormat } from "@/lib/kernel/frozen"
 import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
 import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
 import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
 import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+import { frozenFormat } from "@/lib/kernel/frozen"
 
 const participationIds = z.array(z.string()).readonly()
 

@@ -1,10 +1,10 @@
+import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { lastDayOfNotice, workingDaysBefore } from "@/lib/core/office/rules/deadline"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, midnightOf, type Zone } from "@/lib/kernel/zoned"
-import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { lastDayOfNotice, workingDaysBefore } from "@/lib/core/office/rules/deadline"
 import type { LetterContent } from "../schema"
 
 /** The last minute (since the epoch) in which a letter is sent in time. Null without a lead time, or while its meeting has no time. */

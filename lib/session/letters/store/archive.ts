@@ -1,6 +1,6 @@
+import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { letterContent } from "../schema"

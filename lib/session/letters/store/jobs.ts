@@ -1,5 +1,5 @@
-import { outboxPump } from "@/lib/core/notices/store/pump"
 import type { Job } from "@/lib/core/contracts/noun"
+import { outboxPump } from "@/lib/core/notices/store/pump"
 import { attachingLetters } from "./pdf"
 
 /** The outbox is drained from here because its mails carry letters, of which notices know nothing. */

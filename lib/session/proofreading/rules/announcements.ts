@@ -1,6 +1,6 @@
-import { oncePer } from "@/lib/kernel/recent"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { oncePer } from "@/lib/kernel/recent"
 import type { TextGround } from "./text-ground"
 
 /** Words of a text, and where they stand in it. */

@@ -1,7 +1,7 @@
-import { numberOf } from "@/lib/kernel/chinese-number"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { numberOf } from "@/lib/kernel/chinese-number"
 import { isAboutOther, sentencesOf } from "./announcements"
 import type { TextSlip } from "./names"
 import type { TextGround } from "./text-ground"

@@ -1,5 +1,5 @@
-import { clockText } from "@/lib/kernel/day-minutes"
 import { chineseNumber } from "@/lib/core/venues/rules/row-labels"
+import { clockText } from "@/lib/kernel/day-minutes"
 
 /** The part of the day in which a minute after midnight lies. */
 export const halfWord = (minute: number): string => (minute < 12 * 60 ? "上午" : minute < 18 * 60 ? "下午" : "晚上")

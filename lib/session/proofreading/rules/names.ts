@@ -1,7 +1,7 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import { oncePer } from "@/lib/kernel/recent"
 import { blanked, isComparable, looksAlike } from "@/lib/core/names/rules/look-alike"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
 
 /** Words in a text that should be others. `at`: where they stand. `right` is "" when only people can say what belongs there. */
 export type TextSlip = { readonly at: number; readonly wrong: string; readonly right: string }

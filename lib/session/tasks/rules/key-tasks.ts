@@ -1,7 +1,7 @@
-import { toMinutes } from "@/lib/kernel/interval"
-import type { Zone } from "@/lib/kernel/zoned"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { inOfficeHours } from "@/lib/core/office/rules/deadline"
+import { toMinutes } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
 import { KEY_TASK_KINDS, type TaskKind, type TaskStatus } from "../schema"
 
 /**

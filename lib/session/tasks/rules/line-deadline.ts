@@ -1,7 +1,7 @@
 import type { LeadGround } from "@/lib/core/events/rules/lead-time"
+import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
 import type { Phrase, Place } from "@/lib/kernel/when/phrase"
-import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import type { TypedDue } from "../schema"
 import { type Deadline, deadlinesOf, type WrittenDeadline } from "./written-deadline"
 

@@ -1,7 +1,7 @@
 import type { LeadGround, LeadTime } from "@/lib/core/events/rules/lead-time"
-import { pick } from "@/lib/kernel/pick"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CountStep } from "@/lib/core/office/schema/period"
+import { pick } from "@/lib/kernel/pick"
 import type { TaskRecord } from "../schema"
 import { AREA_WORDS, areaOfTitle } from "./area-words"
 import { deadlinesOfTime, timesOfLine } from "./line-deadline"

@@ -6,6 +6,9 @@ import {
   meetingsMeant,
   worksFor,
 } from "@/lib/core/events/rules/lead-time"
+import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
+import { provisionalYears } from "@/lib/core/office/rules/working-day"
+import type { CountStep } from "@/lib/core/office/schema/period"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -13,9 +16,6 @@ import { type Moment, readingsOf } from "@/lib/kernel/when/meaning"
 import type { Phrase } from "@/lib/kernel/when/phrase"
 import type { DayTime } from "@/lib/kernel/when/time-words"
 import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
-import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
-import { provisionalYears } from "@/lib/core/office/rules/working-day"
-import type { CountStep } from "@/lib/core/office/schema/period"
 import { USUAL_DUE_TIME } from "../schema/choices"
 import { leadTimeOf } from "./lead"
 

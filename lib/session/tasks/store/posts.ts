@@ -1,6 +1,6 @@
-import type { Worded } from "@/lib/kernel/worded"
-import { type Passing, preferring, type Role, staffAmong } from "@/lib/core/contracts/roles"
 import type { Absence, Occasion } from "@/lib/core/contracts/change"
+import { type Passing, preferring, type Role, staffAmong } from "@/lib/core/contracts/roles"
+import type { Worded } from "@/lib/kernel/worded"
 
 /** The people who answer for a task, an area or a plan. */
 type Posts = { readonly ownerId: string | null; readonly backupId: string | null; readonly leaderId?: string | null }

@@ -1,13 +1,13 @@
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { Prisma } from "@/lib/generated/prisma/client"
-import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import type { Actor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { importanceOf } from "@/lib/core/people/rules/heads"
-import { db } from "@/lib/platform/db"
 import { isOpen } from "@/lib/core/presence/rules/answer"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { db } from "@/lib/platform/db"
+import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
 
 /** Minutes for which a call that was begun keeps others away. */
 const CALL_MINUTES = 5

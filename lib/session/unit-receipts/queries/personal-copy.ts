@@ -1,5 +1,5 @@
-import { messageOfData } from "@/lib/kernel/sentence"
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { messageOfData } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { replyText } from "../rules/replies"
@@ -7,12 +7,12 @@ import { callResult, unitReply } from "../schema"
 
 export const personalCopy: PersonalCopy = {
   UnitAgent: async ({ ids, locale }) => {
-    const t = wordsFor(locale, "units")
+    const t = wordsFor(locale, "unitReceipts")
     const agents = await db().unitAgent.findMany({ where: { participationId: { in: ids } } })
     return agents.map(({ role, unit }) => [t("title"), messageOfData(t, `roles.${role}`), unit])
   },
   UnitReply: async ({ ids, locale, stamp }) => {
-    const t = wordsFor(locale, "units")
+    const t = wordsFor(locale, "unitReceipts")
     const replies = await db().unitReply.findMany({ where: { participationId: { in: ids } } })
     return replies.map(({ participationId, at, content }) => [
       t("title"),
@@ -21,7 +21,7 @@ export const personalCopy: PersonalCopy = {
     ])
   },
   PhoneCall: async ({ ids, locale, stamp }) => {
-    const t = wordsFor(locale, "units")
+    const t = wordsFor(locale, "unitReceipts")
     const calls = await db().phoneCall.findMany({
       where: { recipient: { participationId: { in: ids } }, result: { not: "calling" } },
       include: { recipient: { select: { participationId: true } } },

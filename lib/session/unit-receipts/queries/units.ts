@@ -1,4 +1,11 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { saidAbout } from "@/lib/core/notices/queries/receipts"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { isHead } from "@/lib/core/people/rules/heads"
+import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -7,19 +14,12 @@ import { LOCALES } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { messageOfData, plainValues } from "@/lib/kernel/sentence"
-import { listedAs } from "@/lib/core/meetings/rules/roster-index"
-import { maySendNotices } from "@/lib/core/notices/policy"
-import { saidAbout } from "@/lib/core/notices/queries/receipts"
-import { participantsOf } from "@/lib/core/people/queries/participants"
-import { isHead } from "@/lib/core/people/rules/heads"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { readTables } from "@/lib/platform/xlsx"
-import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
-import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { unitMembers } from "../rules/members"
 import { replyText } from "../rules/replies"
 import { problemText, readReplies } from "../rules/sheet"
@@ -91,11 +91,11 @@ export async function previewReplies(actor: Actor, eventId: string, file: Spread
   if (!found) return refuse({ code: "not_allowed" })
   const tables = await readTables(file)
   if (!tables.ok) return tables
-  const t = wordsFor(locale, "units")
+  const t = wordsFor(locale, "unitReceipts")
   const { lines, problems, blank, notes } = readReplies(
     tables.value,
     found.members,
-    LOCALES.map((language) => wordsFor(language, "units")),
+    LOCALES.map((language) => wordsFor(language, "unitReceipts")),
   )
   if (lines.length > MOST_RECEIPT_LINES) return refuse({ code: "too_many_records", most: MOST_RECEIPT_LINES })
   const names = new Map(found.members.map(({ id, name }) => [id, name]))

@@ -1,7 +1,7 @@
-import { pick } from "@/lib/kernel/pick"
 import type { Participant } from "@/lib/core/people/schema"
 import { standingOf } from "@/lib/core/presence/rules/answer"
 import type { Said } from "@/lib/core/presence/rules/at-meeting"
+import { pick } from "@/lib/kernel/pick"
 import { type UnitMember, unitReply } from "../schema"
 import { answersAgree, unitsOfPerson } from "./replies"
 

@@ -1,9 +1,9 @@
 import type { Say } from "next-intl"
-import { fingerprint } from "@/lib/kernel/fingerprint"
-import { pick } from "@/lib/kernel/pick"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import type { Participant } from "@/lib/core/people/schema"
 import type { AnswerFields } from "@/lib/core/presence/schema"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { pick } from "@/lib/kernel/pick"
 import type { UnitMember, UnitReply } from "../schema"
 import { COUNTED_FIELDS, REPLY_FIELDS } from "../schema"
 /** The units that may answer for somebody: their delegation and their organisation. Staff and substitutes have none. */
@@ -26,7 +26,7 @@ export const memberSeen = ({ reply, presenceId }: UnitMember): string =>
   fingerprint(JSON.stringify([reply, presenceId]))
 
 /** A field of a reply as it stands in a cell. */
-export function replyCell(reply: UnitReply, field: keyof UnitReply, t: Say<"units">): string | number {
+export function replyCell(reply: UnitReply, field: keyof UnitReply, t: Say<"unitReceipts">): string | number {
   if (field === "answer") return t(`values.${reply.answer}`)
   if (field === "diet") return reply.diet && t(`values.${reply.diet}`)
   return field === "wheelchair" ? (reply.wheelchair ? t("values.yes") : "") : reply[field] || ""
@@ -35,7 +35,7 @@ export function replyCell(reply: UnitReply, field: keyof UnitReply, t: Say<"unit
 /** What a reply says, in one line. */
 export const replyText = (
   reply: UnitReply,
-  t: Say<"units">,
+  t: Say<"unitReceipts">,
   fields: readonly (keyof UnitReply)[] = REPLY_FIELDS,
 ): string =>
   fields

@@ -1,8 +1,8 @@
-import { numberOf } from "@/lib/kernel/chinese-number"
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { ANSWERS } from "@/lib/core/presence/schema"
+import { numberOf } from "@/lib/kernel/chinese-number"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { COUNTED_FIELDS } from "../schema"
 
 /** The words of the downloaded form in every language, in lower case → their codes. */

@@ -1,8 +1,8 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { isChain, wordsOf } from "@/lib/kernel/words"
 import { foundSheets, notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
 import { columnsRead, isRemark, isTotal, readRows } from "@/lib/kernel/sheets/records"
 import { type Cell, cellName, type FieldSpec, isBlank, linesOf, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isChain, wordsOf } from "@/lib/kernel/words"
 
 /** One line of a receipt. `placeOf`: where its field stands, such as "D5". */
 type ReplyRow = { cells: Readonly<Record<string, Cell>>; placeOf: (field: string) => string }

@@ -1,16 +1,16 @@
 import type { Say } from "next-intl"
-import { reportTable } from "@/lib/session/documents/rules/report"
-import type { ReportTable } from "@/lib/session/documents/schema/report"
-import type { FileNote } from "@/lib/kernel/file-note"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { listed, phrases } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { ANSWERS } from "@/lib/core/presence/schema"
+import type { FileNote } from "@/lib/kernel/file-note"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed, phrases } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
 import type { FieldSpec, Table } from "@/lib/kernel/sheets/sheet"
 import { isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportTable } from "@/lib/session/documents/schema/report"
 import type { ReplyLine, UnitMember } from "../schema"
 import { COUNTED_FIELDS, MOST_COUNTED, REPLY_FIELDS, unitReply } from "../schema"
 import { replyCell } from "./replies"
@@ -34,7 +34,7 @@ const ON_PAPER = [
 ] as const
 
 /** The receipt of some people with what their unit has said so far: to fill in as a spreadsheet, or with fewer columns by hand. */
-export function replyTable(members: readonly UnitMember[], t: Say<"units">, handwritten: boolean): ReportTable {
+export function replyTable(members: readonly UnitMember[], t: Say<"unitReceipts">, handwritten: boolean): ReportTable {
   const columns: readonly (typeof COLUMNS)[number][] = handwritten ? ON_PAPER : COLUMNS
   const header = (field: (typeof COLUMNS)[number]) =>
     field === "answer" || field === "diet" || field === "wheelchair"
@@ -63,7 +63,7 @@ export type ReplyProblem = {
 }
 
 /** The values that a column allows; "" for free text. */
-function allowedIn(field: string | undefined, t: Say<"units">, locale: Locale): string {
+function allowedIn(field: string | undefined, t: Say<"unitReceipts">, locale: Locale): string {
   if (field === "answer")
     return listed(
       ANSWERS.map((answer) => t(`values.${answer}`)),
@@ -76,7 +76,7 @@ function allowedIn(field: string | undefined, t: Say<"units">, locale: Locale): 
 }
 
 /** A problem as one line: its cell, what stands there, and what is wrong with it. */
-export function problemText({ cell, kind, text, field }: ReplyProblem, t: Say<"units">, locale: Locale): string {
+export function problemText({ cell, kind, text, field }: ReplyProblem, t: Say<"unitReceipts">, locale: Locale): string {
   const allowed = kind === "value" ? allowedIn(field, t, locale) : ""
   return `${cell} ${text} · ${allowed === "" ? t(`problems.${kind}`) : t("notAllowed", { allowed })}`
 }
@@ -93,7 +93,7 @@ const OTHER_HEADINGS: Partial<Record<(typeof COLUMNS)[number], readonly string[]
 /** A heading that contains 姓名 or 职务 with one of these words is about somebody else. */
 const OTHERS = ["随行", "陪同", "司机", "联系", "填表", "单位", "数"]
 
-const fieldsOf = (languages: readonly Say<"units">[]): FieldSpec[] =>
+const fieldsOf = (languages: readonly Say<"unitReceipts">[]): FieldSpec[] =>
   COLUMNS.map((key) => ({
     key,
     required: key === "name" || key === "answer",
@@ -108,7 +108,7 @@ const fieldsOf = (languages: readonly Say<"units">[]): FieldSpec[] =>
 export function readReplies(
   tables: readonly Table[],
   members: readonly Pick<UnitMember, "id" | "name" | "category">[],
-  languages: readonly Say<"units">[],
+  languages: readonly Say<"unitReceipts">[],
 ): { lines: ReplyLine[]; problems: ReplyProblem[]; blank: number; notes: FileNote[] } {
   const codes = [...ANSWERS, "halal", "vegetarian", "yes"] as const
   const words = new Map(languages.flatMap((t) => codes.map((code) => [t(`values.${code}`).toLowerCase(), code])))

@@ -3,21 +3,21 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
-import type { Actor } from "@/lib/kernel/actor"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
-import type { Outcome } from "@/lib/kernel/outcome"
-import { accept, refuse } from "@/lib/kernel/outcome"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { requestRow, writeDecision } from "@/lib/core/notices/store/decide"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
+import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
+import type { Actor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
 import type { endorseAsk, unitAgentAsk } from "../schema"
 
 /** Locks the event for the office, if `may` allows it, or for somebody with a personal link, whose right `work` has to check. */
@@ -54,8 +54,8 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
       after: { name: agent?.name ?? "" },
     })
     const words = (locale: Locale) => ({
-      title: wordsFor(locale, "units")(`roles.${role}`),
-      body: wordsFor(locale, "units")(`named.${role}`, { unit }),
+      title: wordsFor(locale, "unitReceipts")(`roles.${role}`),
+      body: wordsFor(locale, "unitReceipts")(`named.${role}`, { unit }),
       lines: [],
     })
     return accept(await tellPeople(tx, event, { key: `unit:${newId()}`, to: [participationId], words }, now))

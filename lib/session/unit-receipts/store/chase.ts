@@ -2,13 +2,6 @@ import type { z } from "zod"
 import { recordLook, writeAudit } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
-import type { Actor } from "@/lib/kernel/actor"
-import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { listed } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
-import type { Outcome } from "@/lib/kernel/outcome"
-import { accept, refuse } from "@/lib/kernel/outcome"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
@@ -17,13 +10,20 @@ import { noticeCopy } from "@/lib/core/notices/store/open"
 import { remindRows } from "@/lib/core/notices/store/remind"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { lookAtPhone } from "@/lib/core/people/store/reveal"
+import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import { answerFields } from "@/lib/core/presence/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
-import { isOpen } from "@/lib/core/presence/rules/answer"
-import { answerFields } from "@/lib/core/presence/schema"
 import { callerOf } from "../queries/calls"
 import { SILENT, unitAgentsOf, unitMembersOf } from "../queries/units"
 import type { callAsk } from "../schema"
@@ -49,7 +49,7 @@ async function tellLiaisons(
   const namesFor = (id: string): string[] =>
     members.filter(({ units }) => liaisons.get(id)?.some(({ unit }) => units.includes(unit))).map(({ name }) => name)
   const words = (locale: Locale, id: string) => ({
-    title: wordsFor(locale, "units")("silent", { count: namesFor(id).length }),
+    title: wordsFor(locale, "unitReceipts")("silent", { count: namesFor(id).length }),
     body: silent[0]?.noticeTitle ?? "",
     lines: [listed(namesFor(id), locale)],
   })
@@ -94,7 +94,7 @@ async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
     })
   }
   for (const { id, name, approvers, saidAt } of await awaitingHeads(event, tx)) {
-    const words = (locale: Locale) => ({ title: wordsFor(locale, "units")("toEndorse"), body: name, lines: [] })
+    const words = (locale: Locale) => ({ title: wordsFor(locale, "unitReceipts")("toEndorse"), body: name, lines: [] })
     if (Number(now) - Number(saidAt) < HOUR)
       await tellPeople(tx, event, { key: `leave:${id}`, to: approvers, words }, now)
   }

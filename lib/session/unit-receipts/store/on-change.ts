@@ -1,12 +1,12 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { accept } from "@/lib/kernel/outcome"
-import { passingRoles } from "@/lib/core/contracts/roles"
 import type { OnChange } from "@/lib/core/contracts/change"
+import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { accept } from "@/lib/kernel/outcome"
 import { unitAgentsOf } from "../queries/units"
 import { unitsOfPerson } from "../rules/replies"
 
-const say = wordsOf("units")
+const say = wordsOf("unitReceipts")
 
 /** Who acts for a unit is replaced when they are away for the whole event: by a colleague, or by somebody of the unit. */
 const agents = passingRoles({

@@ -1,27 +1,27 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import type { ReportBlock } from "@/lib/session/documents/schema/report"
-import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
-import type { PrintMoment } from "@/lib/session/documents/store/report"
-import { handOutReport } from "@/lib/session/documents/store/report"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { inEventAs } from "@/lib/core/events/store/lock"
+import { aboutOfNotice } from "@/lib/core/notices/store/answer"
+import { patchParticipant } from "@/lib/core/people/store/edit"
+import { decideAnswer } from "@/lib/core/presence/rules/answer"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import type { AnswerFields } from "@/lib/core/presence/schema"
+import type { About } from "@/lib/core/presence/store/say"
+import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import { aboutOfNotice } from "@/lib/core/notices/store/answer"
-import { patchParticipant } from "@/lib/core/people/store/edit"
 import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { decideAnswer } from "@/lib/core/presence/rules/answer"
-import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import type { AnswerFields } from "@/lib/core/presence/schema"
-import type { About } from "@/lib/core/presence/store/say"
-import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
+import { handOutReport } from "@/lib/session/documents/store/report"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { openNoticesOf } from "../queries/open-notices"
 import { answerableBy, unitMembersOf } from "../queries/units"
@@ -137,7 +137,7 @@ export async function printReceipt(
   const found = await answerableBy(actor, eventId)
   const members = found?.members.filter(({ units }) => unit === "" || units.includes(unit)) ?? []
   if (!found || members.length === 0) return refuse({ code: "nothing_to_print" })
-  const t = wordsFor(when.locale, "units")
+  const t = wordsFor(when.locale, "unitReceipts")
   const blocks: ReportBlock[] = [
     replyTable(members, t, format === "pdf"),
     { kind: "signatures", labels: [t("signedBy"), t("seal")] },

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto"
-import { pick } from "@/lib/kernel/pick"
 import { planDigest } from "@/lib/core/people/rules/import/digest"
 import { type ImportPlan, type ImportSituation, planImport } from "@/lib/core/people/rules/import/plan"
 import type { ParsedRow } from "@/lib/core/people/rules/import/row"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
+import { pick } from "@/lib/kernel/pick"
 import {
   type CellProblem,
   hasErrors,

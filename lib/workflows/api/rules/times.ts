@@ -1,9 +1,9 @@
-import type { RoomFacts } from "@/lib/schedule/bookings/rules/facts"
-import { onDayOff } from "@/lib/schedule/bookings/rules/opening"
+import type { OfficeSettings } from "@/lib/core/office/schema"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { dayOf, daysLater, instantOf, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
-import type { OfficeSettings } from "@/lib/core/office/schema"
+import type { RoomFacts } from "@/lib/schedule/bookings/rules/facts"
+import { onDayOff } from "@/lib/schedule/bookings/rules/opening"
 
 /** Two instants as the forms of bookings and meetings have them. */
 export function formTimes(startsAt: Date, endsAt: Date, zone: Zone) {

@@ -1,7 +1,7 @@
 import { z } from "zod"
-import { DAY_STANDINGS } from "@/lib/day/attendance/schema/register"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { ANSWERS, answerFields } from "@/lib/core/presence/schema"
+import { DAY_STANDINGS } from "@/lib/day/attendance/schema/register"
 import { idOf, instant, instantInput, privateText, text } from "./common"
 
 export const receiptRow = z.object({

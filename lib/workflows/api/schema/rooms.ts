@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { MAX_BOOKING_MINUTES } from "@/lib/schedule/bookings/schema"
 import { idInput } from "@/lib/core/events/schema"
+import { MAX_BOOKING_MINUTES } from "@/lib/schedule/bookings/schema"
 import { idOf, instant, instantInput, period, text, withExternalId, withRevision } from "./common"
 
 export const MOST_FREE_DAYS = 62

@@ -1,7 +1,7 @@
 import { OpenAPIRegistry, OpenApiGeneratorV31, type RouteConfig } from "@asteasolutions/zod-to-openapi"
 import { z } from "zod"
-import { ANSWER_HOURS } from "@/lib/integration/tokens/schema"
 import { WEBHOOK_DATA, webhookBody, webhookKind } from "@/lib/core/webhooks/schema/kinds"
+import { ANSWER_HOURS } from "@/lib/integration/tokens/schema"
 import { API_ROOT, LARGEST_BODY, LONGEST_KEY, problem, REQUESTS_A_MINUTE } from "../schema/common"
 import type { Operation } from "./operation"
 import { OPERATIONS } from "./operations"

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto"
 import { z } from "zod"
+import { lapsedCalls } from "@/lib/integration/tokens/store/jobs"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { seal, unseal } from "@/lib/platform/sealed"
 import { troubleCode } from "@/lib/platform/trouble"
-import { lapsedCalls } from "@/lib/integration/tokens/store/jobs"
 import type { Answer } from "./answers"
 import type { Call } from "./operation"
 

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import type { Caller, TokenArea } from "@/lib/integration/tokens/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { unstorable } from "@/lib/kernel/storable"
-import type { Caller, TokenArea } from "@/lib/integration/tokens/schema"
 import type { Fault } from "../schema/common"
 
 /** A call that has passed the door. `id` and `partId` are the first and second id in its path. */

@@ -1,5 +1,5 @@
-import { mayRunEvent } from "@/lib/core/events/policy"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { mayRunEvent } from "@/lib/core/events/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

@@ -1,7 +1,7 @@
-import { dayOf } from "@/lib/kernel/zoned"
-import { ARCHIVE_PARTS } from "@/lib/workflows/nouns/answers/archive"
 import { type ArchiveAsk, type ArchivePart, PAPER_KINDS } from "@/lib/core/contracts/archive"
+import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
+import { ARCHIVE_PARTS } from "@/lib/workflows/nouns/answers/archive"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 
 /** What all nouns have for an event's archive, in the order of the catalogue. Each key begins with its noun. */

@@ -1,6 +1,6 @@
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { Waiting } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { eventsRunBy, TO_BE_KEPT } from "./list"

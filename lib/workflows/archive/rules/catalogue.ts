@@ -1,8 +1,8 @@
 import type { Say } from "next-intl"
-import { reportTable } from "@/lib/session/documents/rules/report"
-import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { reportTable } from "@/lib/session/documents/rules/report"
+import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { type ArchiveRules, type CatalogueItem, RETENTIONS } from "../schema"
 import { archiveNumber } from "./numbers"
 

@@ -1,8 +1,8 @@
 import type { z } from "zod"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
 import type { archiveFileAsk } from "@/lib/workflows/archive/schema"
 import { archiveFile } from "@/lib/workflows/archive/store/files"
-import type { PrintMoment } from "@/lib/session/documents/store/report"
-import type { UserActor } from "@/lib/kernel/actor"
 import { downloadEvent } from "./export"
 
 /** A file of an event's archive. The whole archive has the event's file beside its papers. */

@@ -1,5 +1,5 @@
-import { POINTS_PER_MM } from "@/lib/session/documents/rules/fit"
 import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import { POINTS_PER_MM } from "@/lib/session/documents/rules/fit"
 import type { HandbookPage, PrintedRow } from "../schema"
 import { wrapped } from "./wrap"
 

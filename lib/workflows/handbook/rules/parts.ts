@@ -1,4 +1,10 @@
 import type { Say } from "next-intl"
+import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { nameOrder } from "@/lib/core/people/rules/name-order"
+import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
 import {
   categoryWords,
   type Paper,
@@ -9,12 +15,6 @@ import {
   toldApart,
 } from "@/lib/session/documents/rules/paper"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
-import { isPlenary } from "@/lib/core/meetings/schema/kinds"
-import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
-import { nameOrder } from "@/lib/core/people/rules/name-order"
-import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 
 /** Those who only listen or report get the notes and their own meetings, and no list of people. */
 const getsLists = (readers: Category): boolean => readers !== "AUDITOR" && readers !== "PRESS"

@@ -1,7 +1,7 @@
-import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import { handbookAsk } from "../schema"
 import { printHandbook } from "./print"
 

@@ -1,6 +1,6 @@
-import { dayAfter } from "@/lib/kernel/when/days"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { dayAfter } from "@/lib/kernel/when/days"
 
 /** The days of a year and of the December before it that two calendars judge differently, as the first has them. */
 export function differingDays(year: number, calendar: OwnDays, other: OwnDays): Record<string, boolean> {

@@ -1,10 +1,10 @@
+import type { Holiday } from "@/lib/core/office/schema"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter, daysOf, isWeekend, weekdayOf } from "@/lib/kernel/when/days"
 import { FESTIVAL_WORDS, FESTIVALS, type Festival } from "@/lib/kernel/when/festival-names"
 import { festivalDay } from "@/lib/kernel/when/festivals"
 import { readWritten } from "@/lib/kernel/when/written"
-import type { Holiday } from "@/lib/core/office/schema"
 import type { HolidayNotice } from "../schema"
 
 type Fault = "unreadable" | "weekday" | "count" | "festival" | "worked" | "twice"

@@ -1,7 +1,7 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { calendarHasYear, enteredNotices, noticeOfYear, workingDay } from "@/lib/core/office/rules/working-day"
 import type { Holiday, OwnDays } from "@/lib/core/office/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayAfter } from "@/lib/kernel/when/days"
 
 /** Where the holidays of a year come from: a notice that the office has entered, the product's calendar, or only the law. */
 export type HolidayYear = {

@@ -1,11 +1,11 @@
+import type { WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
 import { currentEvents } from "@/lib/core/events/queries/current"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
-import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
-import type { WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
+import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
 import { waiting as erasure } from "@/lib/workflows/privacy/queries/waiting"
 
 /** `event`: the short title of its event, or "". */

@@ -1,6 +1,6 @@
-import { ON_CHANGE } from "@/lib/workflows/nouns/answers/on-change"
 import type { Answer, Change, Responder } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
+import { ON_CHANGE } from "@/lib/workflows/nouns/answers/on-change"
 import type { ChangeAsk } from "../schema"
 import type { AnswerPart } from "../schema/lines"
 

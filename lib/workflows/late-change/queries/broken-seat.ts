@@ -1,8 +1,8 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import type { Tx } from "@/lib/platform/db"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { findSeats } from "@/lib/core/venues/rules/find-seats"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { Tx } from "@/lib/platform/db"
 
 type BrokenSeat = { readonly id: string; readonly name: string; readonly meetingIds: ReadonlySet<string> }
 

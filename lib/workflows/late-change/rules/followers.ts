@@ -1,10 +1,10 @@
+import type { EventState } from "@/lib/core/contracts/change"
 import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
-import type { EventState } from "@/lib/core/contracts/change"
 
 /** A meeting that begins within so many minutes of another's end comes right after it. */
 const RIGHT_AFTER = 30

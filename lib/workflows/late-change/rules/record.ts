@@ -1,6 +1,6 @@
 import type { Named } from "@/lib/core/contracts/change"
-import type { Touched } from "@/lib/workflows/publishing/rules/limited"
 import type { SeatChange } from "@/lib/seating/schema/change"
+import type { Touched } from "@/lib/workflows/publishing/rules/limited"
 import type { WhatHappened } from "../schema"
 import { isOfPlace } from "../schema"
 import type { ChangeLines } from "../schema/lines"

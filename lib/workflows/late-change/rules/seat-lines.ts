@@ -1,9 +1,9 @@
 import type { Named } from "@/lib/core/contracts/change"
 import type { Participant } from "@/lib/core/people/schema"
-import type { SeatTaken } from "@/lib/seating/schema"
-import type { CardMove, ChangeProposal } from "@/lib/seating/schema/change"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import type { SeatTaken } from "@/lib/seating/schema"
+import type { CardMove, ChangeProposal } from "@/lib/seating/schema/change"
 import type { CardLine, RowStrip } from "../schema/lines"
 
 type Plan = { readonly seats: readonly SeatTaken[]; readonly geometry: HallGeometry }

@@ -1,7 +1,7 @@
+import { textIn } from "@/lib/kernel/worded"
 import { cardName } from "@/lib/session/documents/rules/cards/changes"
 import { headOf, meetingOf, type Paper, placeWords, seatWords, timeWords } from "@/lib/session/documents/rules/paper"
 import type { DocumentHead } from "@/lib/session/documents/schema"
-import { textIn } from "@/lib/kernel/worded"
 import type { CardLine, PlaceOf } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { byTitle } from "./by-title"

@@ -1,5 +1,5 @@
-import type { EventHead } from "@/lib/core/events/schema"
 import type { EventState } from "@/lib/core/contracts/change"
+import type { EventHead } from "@/lib/core/events/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"

@@ -1,8 +1,8 @@
-import type { SeatLabel } from "@/lib/session/itineraries/schema"
+import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Worded } from "@/lib/kernel/worded"
-import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import type { ChangeMethod } from "@/lib/seating/schema/change"
+import type { SeatLabel } from "@/lib/session/itineraries/schema"
 
 /** One meeting a change touches. `when`: its start (UTC instant, ISO); null = not scheduled. */
 export type MeetingTouched = { readonly meetingId: string; readonly title: string; readonly startsAt: string | null }

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 
 const person = z.object({ id: z.string(), name: z.string() })
 const meeting = { meetingId: z.string(), title: z.string(), startsAt: z.string().nullable() }

@@ -1,6 +1,6 @@
 import { z } from "zod"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type GivenAnswer, RESPONDERS } from "../queries/answers"
 import { cardsToMove } from "../rules/touched"
 import type { Answered, ChangeRecord } from "../schema/record"

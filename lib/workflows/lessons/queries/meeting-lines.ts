@@ -1,5 +1,5 @@
-import { mayRunEvent } from "@/lib/core/events/policy"
 import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { mayRunEvent } from "@/lib/core/events/policy"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { lessonsOf } from "./lessons"

@@ -1,8 +1,8 @@
+import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
+import { wordsFor } from "@/lib/platform/messages"
 import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
-import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
-import { wordsFor } from "@/lib/platform/messages"
 import { lessonsOf } from "../queries/lessons"
 
 /** The lessons that were kept. Those that nobody has decided on are missing, so that whoever closes an event is led to them. */

@@ -1,6 +1,6 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { IN_SERIES, uncarriedLessons } from "../queries/uncarried"

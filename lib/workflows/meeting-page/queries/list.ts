@@ -1,8 +1,8 @@
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { UserActor } from "@/lib/kernel/actor"
-import { toMinutes } from "@/lib/kernel/interval"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
+import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 
 /** The meetings of an event that have a time, in its order, each with its state. Null when the actor may not see the event. */

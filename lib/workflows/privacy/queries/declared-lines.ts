@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { type AnyRow, columnsOf, type NamedColumn, type Table, type Tables } from "@/lib/kernel/tables/table"
 import type { CopyContext, CopyLine } from "@/lib/core/contracts/personal-copy"
-import { TABLES } from "@/lib/workflows/nouns/tables"
+import { type AnyRow, columnsOf, type NamedColumn, type Table, type Tables } from "@/lib/kernel/tables/table"
 import { db } from "@/lib/platform/db"
 import { messagesOf } from "@/lib/platform/messages"
+import { TABLES } from "@/lib/workflows/nouns/tables"
 
 const declared: Tables = TABLES
 const isToPerson = ({ refers }: NamedColumn): boolean => refers === "Person" || refers === "Participation"

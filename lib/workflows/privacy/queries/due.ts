@@ -1,11 +1,11 @@
-import { unarchivedEvents } from "@/lib/workflows/archive/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { toMinutes } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db } from "@/lib/platform/db"
+import { unarchivedEvents } from "@/lib/workflows/archive/queries/list"
 
 /** Days between the announcement and the first erasure. */
 const ANNOUNCED_DAYS = 30

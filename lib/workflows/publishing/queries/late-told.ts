@@ -1,6 +1,6 @@
 import { z } from "zod"
-import type { Change } from "@/lib/session/itineraries/schema"
 import type { Tx } from "@/lib/platform/db"
+import type { Change } from "@/lib/session/itineraries/schema"
 
 const remarks = z
   .array(z.object({ id: z.string(), words: z.record(z.string(), z.string()), about: z.string().optional() }))

@@ -1,6 +1,6 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { usualLetterhead } from "@/lib/session/letters/queries"
 import type { Tx } from "@/lib/platform/db"
+import { usualLetterhead } from "@/lib/session/letters/queries"
 import type { NoticeSender } from "../rules/meeting-notice"
 
 /** Who signs the notice of a small meeting, and whom to ask. Callers check permissions. */

@@ -1,6 +1,6 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn } from "@/lib/core/events/queries/current"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

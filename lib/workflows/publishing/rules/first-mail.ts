@@ -1,9 +1,9 @@
 import type { Translator } from "next-intl"
 import type { EventHead } from "@/lib/core/events/schema"
-import { placeOf } from "@/lib/session/itineraries/rules/diff"
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
+import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 
 /** The next meeting that somebody has to come to. */
 export const nextEntry = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry | undefined =>

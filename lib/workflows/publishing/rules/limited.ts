@@ -1,5 +1,5 @@
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { pick } from "@/lib/kernel/pick"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
 function replaced<T extends { readonly id: string }>(

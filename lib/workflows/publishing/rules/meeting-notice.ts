@@ -1,10 +1,10 @@
 import type { Translator } from "next-intl"
-import { placeOf } from "@/lib/session/itineraries/rules/diff"
-import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
 import { dayAndTime, fullDayLabel, spanLabel } from "@/lib/kernel/zoned"
+import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 
 /** What somebody is told of a small meeting: come, it has changed, you need not come, it is off. */
 export const NOTICE_OCCASIONS = ["invited", "changed", "excused", "cancelled"] as const

@@ -1,9 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
-import { decideStep, type FlowRefusal } from "@/lib/session/itineraries/rules/flow"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { decideStep, type FlowRefusal } from "@/lib/session/itineraries/rules/flow"
 import { isAuthorOf, type LockedVersion, lockVersion, type VersionRefusal } from "./lock"
 
 export type StepRefusal = VersionRefusal | FlowRefusal

@@ -1,11 +1,11 @@
 import { authorsOf, mayRunEvent } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { lockEvent } from "@/lib/core/events/store/lock"
-import type { VersionStatus } from "@/lib/session/itineraries/rules/flow"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import type { VersionStatus } from "@/lib/session/itineraries/rules/flow"
 
 export type LockRefusal = { readonly code: "no_such_event" } | { readonly code: "not_allowed" }
 

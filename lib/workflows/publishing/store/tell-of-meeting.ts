@@ -1,13 +1,13 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { frozenPlan } from "@/lib/session/itineraries/queries/versions"
 import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import type { Actor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
-import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
-import type { Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { noticeSenderOf } from "../queries/notice-sender"
 import {
   meetingNoticeWords,

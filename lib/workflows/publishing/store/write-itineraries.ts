@@ -1,10 +1,10 @@
+import type { Tx } from "@/lib/platform/db"
+import { inChunks } from "@/lib/platform/in-chunks"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/itineraries"
 import { type EarlierPart, follow, type PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import type { Tx } from "@/lib/platform/db"
-import { inChunks } from "@/lib/platform/in-chunks"
 import { toldByLateChanges } from "../queries/late-told"
 
 type Last = { readonly id: string; readonly snapshot: PlanSnapshot }

@@ -1,8 +1,8 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Tx } from "@/lib/platform/db"
 import { rememberPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
-import type { Tx } from "@/lib/platform/db"
 
 /** Freezes a plan as a new version, and returns its id. */
 export async function writeVersion(

@@ -1,7 +1,7 @@
-import { conflictPlan } from "@/lib/schedule/conflicts/queries/plan"
 import type { EventHead } from "@/lib/core/events/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import type { Tx } from "@/lib/platform/db"
+import { conflictPlan } from "@/lib/schedule/conflicts/queries/plan"
 import { seatingStates } from "@/lib/seating/queries/overview"
 import { rostrumAlarms } from "@/lib/seating/queries/release"
 import { situationsIn } from "@/lib/seating/queries/situation"

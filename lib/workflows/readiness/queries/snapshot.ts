@@ -1,14 +1,14 @@
 import { columnsRead, readEventRows } from "@/lib/core/events/queries/rows"
 import type { EventHead } from "@/lib/core/events/schema"
-import { toMinutes } from "@/lib/kernel/interval"
-import { INSTALLATION } from "@/lib/workflows/nouns/answers/installation"
-import { NOUNS } from "@/lib/workflows/nouns/list"
-import { TABLES } from "@/lib/workflows/nouns/tables"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { toMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
+import { INSTALLATION } from "@/lib/workflows/nouns/answers/installation"
+import { NOUNS } from "@/lib/workflows/nouns/list"
+import { TABLES } from "@/lib/workflows/nouns/tables"
 import { type EventSnapshot, FACTS, snapshotBegun } from "../rules/registry"
 
 const COLUMNS = columnsRead(TABLES, FACTS)

@@ -1,11 +1,11 @@
 import type { Finding } from "@/lib/core/findings/schema"
 import { WORK_AREAS, type WorkArea } from "@/lib/core/findings/schema/areas"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { blocksGate } from "@/lib/kernel/severity"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { blocksGate } from "@/lib/kernel/severity"
 import type { AreaLeadRow, TaskRecord } from "@/lib/session/tasks/schema"
 import type { EventSnapshot } from "./registry"
 

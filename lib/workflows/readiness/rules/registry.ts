@@ -1,11 +1,11 @@
-import type { WordsPart } from "@/lib/session/documents/facts"
+import type { Facts } from "@/lib/core/contracts/facts"
+import type { Noun } from "@/lib/core/contracts/noun"
 import type { EventPart, NowPart, OfficePart } from "@/lib/core/findings/rules/details"
 import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
-import { DECLARED, NOUNS } from "@/lib/workflows/nouns/list"
-import type { Noun } from "@/lib/core/contracts/noun"
-import type { Facts } from "@/lib/core/contracts/facts"
-import type { EventRows } from "@/lib/workflows/nouns/tables"
 import type { FontPart } from "@/lib/core/people/facts"
+import type { WordsPart } from "@/lib/session/documents/facts"
+import { DECLARED, NOUNS } from "@/lib/workflows/nouns/list"
+import type { EventRows } from "@/lib/workflows/nouns/tables"
 
 /** What the facts of every noun may ask for beside rows. */
 export type Given = EventPart & NowPart & OfficePart & WordsPart & FontPart

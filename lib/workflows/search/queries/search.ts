@@ -1,9 +1,9 @@
+import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { SEARCHES } from "@/lib/workflows/nouns/answers/search"
-import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
-import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { best } from "../rules/best"
 
 const MOST = 5

@@ -1,5 +1,5 @@
-import type { UserActor } from "@/lib/kernel/actor"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { UserActor } from "@/lib/kernel/actor"
 import { seriesOf } from "./list"
 import { usableRooms } from "./preview"
 import { possibleOwners } from "./start"

@@ -1,10 +1,10 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
-import type { UserActor } from "@/lib/kernel/actor"
 import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
-import { db } from "@/lib/platform/db"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { heldBy, nextTitleOf } from "./start"
 
 const PAGE = 30

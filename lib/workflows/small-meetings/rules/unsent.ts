@@ -1,6 +1,6 @@
+import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
-import { isSame } from "@/lib/kernel/same"
 
 const byId = <T extends { id: string }>(rows: readonly T[]): Record<string, T> =>
   Object.fromEntries(rows.map((row) => [row.id, row]))

@@ -1,10 +1,10 @@
-import { documentAsk } from "@/lib/session/documents/schema"
-import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { documentAsk } from "@/lib/session/documents/schema"
+import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { smallMeetingFor } from "../queries/meeting"
 
 /** Up to so many people the chart is on A4 like the rest, so that the file goes through one printer in one run. */

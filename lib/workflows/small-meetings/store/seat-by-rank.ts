@@ -1,10 +1,10 @@
+import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { seatingSettings } from "@/lib/seating/schema"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { writePlan } from "@/lib/seating/store/plan"
-import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
 
 /** In rows, too, people sit by rank: from the front, and from the middle outwards. */
 const BY_RANK = seatingSettings.parse({

@@ -1,7 +1,7 @@
-import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
-import { dayAndTime } from "@/lib/kernel/zoned"
-import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
+import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 

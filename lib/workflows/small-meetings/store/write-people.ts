@@ -1,11 +1,11 @@
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
-import type { UserActor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "@/lib/core/people/queries/participants"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, patchPeople } from "@/lib/core/people/store/edit"
 import { removeParticipants } from "@/lib/core/people/store/remove"
+import type { UserActor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import type { Invitee } from "../schema/people"
 

@@ -1,9 +1,9 @@
 import type { Cure, Finding } from "@/lib/core/findings/schema"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { SeatingSituation } from "@/lib/seating/rules/situation"
 
 export type Delegation = { name: string; head: string | null; deputies: { id: string; name: string }[] }

@@ -1,5 +1,5 @@
-import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
 import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
+import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
 import { type FilePart, LIST_KINDS, type ListKind } from "../schema"
 
 /** One run of an importer on these sheets of a file. `choices`: for the importers of people and schedules. */

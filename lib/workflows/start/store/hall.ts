@@ -1,8 +1,8 @@
+import type { HallSaved } from "@/lib/core/venues/schema"
+import { saveHall } from "@/lib/core/venues/store/hall"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import type { HallSaved } from "@/lib/core/venues/schema"
-import { saveHall } from "@/lib/core/venues/store/hall"
 import { readHallFile } from "../queries/files"
 
 /** Gives a room the hall of a file. Refusals: those of readHallFile and saveHall, so nobody loses a seat by it. */

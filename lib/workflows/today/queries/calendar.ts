@@ -1,13 +1,13 @@
-import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
+import type { OfficeEntry } from "@/lib/core/contracts/calendar"
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
-import { kindRules } from "@/lib/core/meetings/schema/kinds"
-import { CALENDARS } from "@/lib/workflows/nouns/answers/calendar"
-import type { OfficeEntry } from "@/lib/core/contracts/calendar"
 import { db } from "@/lib/platform/db"
+import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
+import { CALENDARS } from "@/lib/workflows/nouns/answers/calendar"
 import type { CalendarEntry } from "../schema"
 
 /** What the nouns have in the office's calendar in a period, beside meetings and bookings. */

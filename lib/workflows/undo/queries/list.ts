@@ -1,13 +1,13 @@
-import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
-import { db } from "@/lib/platform/db"
 import { headsOf } from "@/lib/core/undo-steps/queries/undoable"
 import { needsOf } from "@/lib/core/undo-steps/rules/needs"
 import { STEP_AREAS, type StepArea, type StepHead } from "@/lib/core/undo-steps/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
 
 /** Entries of one page. */
 const SHOWN = 40

@@ -1,6 +1,6 @@
+import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanYear } from "../policy"

@@ -1,6 +1,6 @@
+import { phrases } from "@/lib/kernel/listed"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
-import { phrases } from "@/lib/kernel/listed"
 import { LINE_STATES, type LineState, type StandingLine } from "../schema"
 import { type Branch, linesWithin, type Period, periodOfLine, treeOf } from "./periods"
 import { basisWords, periodWords, titleOf, whenWords, type YearWords } from "./words"

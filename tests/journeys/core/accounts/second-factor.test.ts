@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { codeAt, stepAt } from "@/lib/core/accounts/rules/one-time-codes"
-import { axe } from "@/tests/support/axe"
-import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "@/tests/journeys/steps/database"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

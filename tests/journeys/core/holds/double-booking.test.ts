@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { actionId } from "@/tests/support/post-action"
-import { product } from "@/tests/support/product"
-import { useBrowser } from "@/tests/support/browser"
-import { randomOf } from "@/tests/support/random"
-import { signedInClerks } from "@/tests/support/sessions"
 import { rows } from "@/tests/journeys/steps/database"
 import { callAction } from "@/tests/journeys/steps/server-action"
+import { useBrowser } from "@/tests/support/browser"
+import { actionId } from "@/tests/support/post-action"
+import { product } from "@/tests/support/product"
+import { randomOf } from "@/tests/support/random"
+import { signedInClerks } from "@/tests/support/sessions"
 
 useBrowser()
 

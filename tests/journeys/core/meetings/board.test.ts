@@ -2,8 +2,6 @@ import path from "node:path"
 import { setTimeout as pause } from "node:timers/promises"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { PHONE, useBrowser } from "@/tests/support/browser"
 import {
   alive,
   block,
@@ -19,6 +17,8 @@ import {
 } from "@/tests/journeys/steps/board"
 import { sample } from "@/tests/journeys/steps/database"
 import { fitsWidth } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

@@ -2,6 +2,8 @@ import { readFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { readTables } from "@/lib/platform/xlsx"
+import { rows, sample } from "@/tests/journeys/steps/database"
+import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import {
@@ -14,8 +16,6 @@ import {
   TALK,
   TALK_WITHOUT_ROOM,
 } from "@/tests/support/programmes"
-import { rows, sample } from "@/tests/journeys/steps/database"
-import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 

@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { useBrowser } from "@/tests/support/browser"
 import { sample } from "@/tests/journeys/steps/database"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

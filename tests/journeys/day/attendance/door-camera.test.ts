@@ -1,8 +1,8 @@
 import QRCode from "qrcode"
 import { test } from "vitest"
-import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { BEFORE_OPENING, doorSays, pairingCode, sampleOpening, scanWithGun } from "@/tests/journeys/steps/check-in"
 import { pressButton, seeText } from "@/tests/journeys/steps/look"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser({ clock: BEFORE_OPENING })
 

@@ -1,12 +1,12 @@
 import type { Page } from "playwright-core"
 import QRCode from "qrcode"
 import { expect, test } from "vitest"
-import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { BEFORE_OPENING, doorSays, sampleOpening, scanWithGun } from "@/tests/journeys/steps/check-in"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { phoneOf } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser({ clock: BEFORE_OPENING })
 type Opening = Awaited<ReturnType<typeof sampleOpening>>

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 import { useBrowser } from "@/tests/support/browser"
-import { rows, sample } from "@/tests/journeys/steps/database"
 
 // Within the hour before the change of shifts, and before the opening.
 useBrowser({ clock: "2027-01-12T23:35:00Z" })

@@ -1,11 +1,11 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { expectPageConsole, useBrowser } from "@/tests/support/browser"
-import { plainPdf } from "@/tests/support/plain-pdf"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf } from "@/tests/journeys/steps/staff"
+import { expectPageConsole, useBrowser } from "@/tests/support/browser"
+import { plainPdf } from "@/tests/support/plain-pdf"
 
 useBrowser()
 

@@ -1,11 +1,11 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 import { expectPageConsole, useBrowser } from "@/tests/support/browser"
 import { serveToo } from "@/tests/support/product"
-import { rows, sample } from "@/tests/journeys/steps/database"
 
 useBrowser({ clock: "2027-01-13T00:30:00Z" })
 

@@ -2,10 +2,10 @@ import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { dayOf } from "@/lib/kernel/zoned"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

@@ -1,11 +1,11 @@
 import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
 import { linkToken, linkTokenHash } from "@/lib/core/accounts/rules/link-token"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
-import { wordFile } from "@/tests/support/word-file"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { wordFile } from "@/tests/support/word-file"
 
 useBrowser()
 

@@ -1,9 +1,9 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

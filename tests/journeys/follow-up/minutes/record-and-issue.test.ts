@@ -3,13 +3,13 @@ import { expect, test } from "vitest"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { closeDb } from "@/lib/platform/db"
+import { rows, sample } from "@/tests/journeys/steps/database"
+import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { fillSignIn, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { oldBrowser } from "@/tests/support/old-browser"
 import { product } from "@/tests/support/product"
-import { rows, sample } from "@/tests/journeys/steps/database"
-import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
-import { fillSignIn, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 

@@ -6,13 +6,13 @@ import sharp from "sharp"
 import { expect, onTestFinished, test } from "vitest"
 import { ready, serve, stopServing } from "@/lib/cli/serve"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { rows } from "@/tests/journeys/steps/database"
+import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { makeDatabase } from "@/tests/support/clone"
 import { freePort } from "@/tests/support/free-port"
 import { localServer } from "@/tests/support/local-server"
-import { rows } from "@/tests/journeys/steps/database"
-import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
-import { signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf } from "@/tests/journeys/steps/staff"
 import { expectPageConsole, useBrowser } from "@/tests/support/browser"
-import { rows, sample } from "@/tests/journeys/steps/database"
 
 // Half past seven in the morning of the session's first day.
 useBrowser({ clock: "2027-01-11T23:30:00Z" })

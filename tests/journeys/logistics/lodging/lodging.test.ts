@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
-import { rows, sample } from "@/tests/journeys/steps/database"
 
 useBrowser({ clock: "2027-01-05T02:00:00Z" })
 

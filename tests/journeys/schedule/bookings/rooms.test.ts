@@ -4,10 +4,10 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import type { Page } from "playwright-core"
 import { afterAll, beforeAll, expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { PHONE, useBrowser } from "@/tests/support/browser"
 import { alive, block, boardOf } from "@/tests/journeys/steps/board"
 import { sample } from "@/tests/journeys/steps/database"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

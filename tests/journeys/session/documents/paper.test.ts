@@ -2,11 +2,11 @@ import { Workbook } from "exceljs"
 import pg from "pg"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
+import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
-import { rows, sample } from "@/tests/journeys/steps/database"
-import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 

@@ -1,9 +1,9 @@
 import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { DESK, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { fitsWidth } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { DESK, expectPageConsole, openPage, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

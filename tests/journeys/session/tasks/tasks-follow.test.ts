@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from "vitest"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
-import { product } from "@/tests/support/product"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { sendAndCheck } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { product } from "@/tests/support/product"
 
 useBrowser({ clock: "2027-01-12T01:02:00Z" })
 

@@ -6,13 +6,13 @@ import { noticeInput } from "@/lib/core/notices/schema"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { clock } from "@/lib/platform/clock"
 import { closeDb } from "@/lib/platform/db"
+import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
-import { rows, sample } from "@/tests/journeys/steps/database"
-import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 
 useBrowser()
 

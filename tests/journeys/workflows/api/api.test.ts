@@ -3,11 +3,11 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import path from "node:path"
 import { promisify } from "node:util"
 import { expect, test } from "vitest"
+import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 import { freePort } from "@/tests/support/free-port"
 import { product } from "@/tests/support/product"
-import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
-import { signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 

@@ -1,14 +1,14 @@
 import type { Locator, Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
+import { rows, sample } from "@/tests/journeys/steps/database"
+import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
+import { sendAndCheck } from "@/tests/journeys/steps/read-back"
+import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
 import { runScript, said } from "@/tests/support/crash"
 import { textOf } from "@/tests/support/pdf-text"
 import { product } from "@/tests/support/product"
-import { rows, sample } from "@/tests/journeys/steps/database"
-import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
-import { sendAndCheck } from "@/tests/journeys/steps/read-back"
-import { signedIn } from "@/tests/journeys/steps/sign-in"
 
 useBrowser()
 beforeAll(async () => {

@@ -1,13 +1,13 @@
 import type { Locator, Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
-import { countClicks } from "@/tests/support/clicks"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { storedSeats } from "@/tests/journeys/steps/late-change"
 import { lookAt, lookInBoth } from "@/tests/journeys/steps/look"
 import { checkOnPhone, ownPage, paperText, phoneOf, sendAndCheck, signInSheet } from "@/tests/journeys/steps/read-back"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { countClicks } from "@/tests/support/clicks"
 
 useBrowser()
 

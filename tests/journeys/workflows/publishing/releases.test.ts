@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { DESK, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { hall, saved, seat, sitter } from "@/tests/journeys/steps/seat-map"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { DESK, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

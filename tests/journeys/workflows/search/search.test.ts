@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { PHONE, useBrowser } from "@/tests/support/browser"
 import { sample } from "@/tests/journeys/steps/database"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

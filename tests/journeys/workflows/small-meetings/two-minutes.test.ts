@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { useBrowser } from "@/tests/support/browser"
-import { countClicks } from "@/tests/support/clicks"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { useBrowser } from "@/tests/support/browser"
+import { countClicks } from "@/tests/support/clicks"
 
 useBrowser()
 

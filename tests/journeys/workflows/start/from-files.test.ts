@@ -3,12 +3,12 @@ import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { migrate } from "@/lib/platform/migrate"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
-import { openPage, useBrowser } from "@/tests/support/browser"
-import { countClicks } from "@/tests/support/clicks"
-import { makeDatabase } from "@/tests/support/clone"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { fillSignIn, signedIn } from "@/tests/journeys/steps/sign-in"
+import { openPage, useBrowser } from "@/tests/support/browser"
+import { countClicks } from "@/tests/support/clicks"
+import { makeDatabase } from "@/tests/support/clone"
 
 useBrowser({
   database: async () => {

@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { useBrowser } from "@/tests/support/browser"
 import { BEFORE_OPENING } from "@/tests/journeys/steps/check-in"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
+import { useBrowser } from "@/tests/support/browser"
 
 useBrowser({ clock: BEFORE_OPENING })
 

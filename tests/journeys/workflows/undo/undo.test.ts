@@ -1,12 +1,12 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { axe } from "@/tests/support/axe"
-import { PHONE, useBrowser } from "@/tests/support/browser"
 import { blockIn, boardOf, deleteMeeting, newMeeting, turned } from "@/tests/journeys/steps/board"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt } from "@/tests/journeys/steps/look"
 import { drag, hall, saved, sitsThere, sitter, spot } from "@/tests/journeys/steps/seat-map"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
+import { axe } from "@/tests/support/axe"
+import { PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 

@@ -4,8 +4,8 @@ import { planPlaces } from "@/lib/cars/car-accounts/rules/import/places"
 import { rowsOfFile } from "@/lib/cars/car-accounts/rules/import/sheets"
 import { planTrips, type TripsSituation } from "@/lib/cars/car-accounts/rules/import/trips"
 import { planVehicles } from "@/lib/cars/car-accounts/rules/import/vehicles"
-import { stampOf } from "@/lib/kernel/zoned"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { stampOf } from "@/lib/kernel/zoned"
 
 const read = (list: ImportedList, rows: Cell[][], more: Partial<Table> = {}) =>
   rowsOfFile(list, [{ sheet: "Sheet1", rows, ...more }], null)

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { problemOf } from "@/lib/cli/dispatch/problem-file"
 import { startSearch } from "@/lib/cars/dispatch/rules/plan"
+import { problemOf } from "@/lib/cli/dispatch/problem-file"
 import { bruteForce } from "@/tests/support/dispatch/brute-force"
 import { faultsOf } from "@/tests/support/dispatch/evaluate"
 import { diceOf, generatedInstance, type Instance, instanceOf } from "@/tests/support/dispatch/instances"

@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest"
-import { base32, codeAt, enrolAddress, plainRecoveryCode, stepAt, stepOf } from "@/lib/core/accounts/rules/one-time-codes"
+import {
+  base32,
+  codeAt,
+  enrolAddress,
+  plainRecoveryCode,
+  stepAt,
+  stepOf,
+} from "@/lib/core/accounts/rules/one-time-codes"
 
 const SECRET = Buffer.from("12345678901234567890")
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { webhookKind } from "@/lib/core/webhooks/schema/kinds"
 import { LOCALES } from "@/lib/kernel/locale"
 import { messagesOf } from "@/lib/platform/messages"
-import { webhookKind } from "@/lib/core/webhooks/schema/kinds"
 
 const root = join(import.meta.dirname, "../../../..")
 

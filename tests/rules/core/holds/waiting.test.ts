@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { overlaps } from "@/lib/kernel/interval"
 import { noLongerWaiting, type RoomTime } from "@/lib/core/holds/rules/waiting"
+import { overlaps } from "@/lib/kernel/interval"
 
 const hold = (from: number, to: number, roomId = "甲"): RoomTime => ({ roomId, from, to })
 

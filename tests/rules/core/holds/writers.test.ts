@@ -14,7 +14,8 @@ const LOCKED_BY_OTHERS: Record<string, string> = {
   "lib/core/holds/store/take.ts":
     "it judges again when a room has changed, and leaves times that somebody waits for to ledgerTransaction",
   "lib/core/venues/store/room-margins.ts": "its caller locks the room",
-  "lib/schedule/bookings/store/ledger.ts": "its callers lock the rooms of the bookings they change, or share them for one",
+  "lib/schedule/bookings/store/ledger.ts":
+    "its callers lock the rooms of the bookings they change, or share them for one",
   "lib/schedule/bookings/store/displace.ts": "its callers lock the room that somebody loses",
   "lib/schedule/bookings/store/extend.ts": "openBooking has locked the booking's room",
   "lib/schedule/bookings/store/decide.ts": "openOnwards has locked the rooms",

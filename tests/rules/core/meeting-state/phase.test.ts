@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { firstSeatShown } from "@/lib/day/attendance/rules/door"
 import { phaseAt, usualEnd } from "@/lib/core/meeting-state/rules"
 import { NO_STATE } from "@/lib/core/meeting-state/schema"
+import { firstSeatShown } from "@/lib/day/attendance/rules/door"
 import { runClock } from "@/lib/day/run-sheet/rules/run"
 
 const MINUTE = 60_000

@@ -1,7 +1,14 @@
 import { describe, expect, it } from "vitest"
-import { LOCALES } from "@/lib/kernel/locale"
 import { kindNamesWith } from "@/lib/core/meetings/queries/kind-names"
-import { isPlenary, kindFromWords, kindOfTitle, kindRules, MEETING_KINDS, usualWord } from "@/lib/core/meetings/schema/kinds"
+import {
+  isPlenary,
+  kindFromWords,
+  kindOfTitle,
+  kindRules,
+  MEETING_KINDS,
+  usualWord,
+} from "@/lib/core/meetings/schema/kinds"
+import { LOCALES } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 
 describe("kinds of meetings", () => {

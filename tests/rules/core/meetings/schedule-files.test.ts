@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, stampOf, timeOf } from "@/lib/kernel/zoned"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import type { ScheduleEntry, ScheduleRead } from "@/lib/core/meetings/rules/import/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayOf, stampOf, timeOf } from "@/lib/kernel/zoned"
 import { readTables } from "@/lib/platform/xlsx"
 
 const ZONE = "Asia/Shanghai"

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { isProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { rowKey } from "@/lib/kernel/sheets/import"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { tablesOf } from "../people/sample"
 

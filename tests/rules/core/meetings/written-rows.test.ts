@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 
 const ZONE = "Asia/Shanghai"

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest"
-import { nextTry } from "@/lib/kernel/retry"
 import { composeMail } from "@/lib/core/notices/rules/compose"
 import { ownPageMark } from "@/lib/core/notices/rules/own-page"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
-import { wordsFor } from "@/lib/platform/messages"
 import { standingOf } from "@/lib/core/presence/rules/answer"
+import { nextTry } from "@/lib/kernel/retry"
+import { wordsFor } from "@/lib/platform/messages"
 
 describe("standing and tally", () => {
   it.each([

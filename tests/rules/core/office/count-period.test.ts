@@ -1,9 +1,9 @@
 import fc from "fast-check"
 import { expect, test, vi } from "vitest"
 import { run } from "@/lib/cli/due"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import { workingDay } from "@/lib/core/office/rules/working-day"
+import { dayAfter } from "@/lib/kernel/when/days"
 
 test.each([
   ["2026-03-02", "10d", "2026-03-12", false, "start days"],

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
-import { instantOf, stampOf } from "@/lib/kernel/zoned"
 import { inOfficeHours } from "@/lib/core/office/rules/deadline"
 import { workingDay } from "@/lib/core/office/rules/working-day"
+import { instantOf, stampOf } from "@/lib/kernel/zoned"
 
 const works = (day: string): boolean => workingDay(day).works
 

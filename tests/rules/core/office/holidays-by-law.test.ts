@@ -1,8 +1,8 @@
 import chineseDays from "chinese-days"
 import { expect, test } from "vitest"
-import { festivalDay } from "@/lib/kernel/when/festivals"
 import { daysOffByLaw } from "@/lib/core/office/rules/holidays-by-law"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
+import { festivalDay } from "@/lib/kernel/when/festivals"
 
 test.each([
   ["2027-02-04", ""],

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from "vitest"
 import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { AREAS, type Membership } from "@/lib/core/events/schema"
-import { type Actor, ROLES } from "@/lib/kernel/actor"
 import { readValue } from "@/lib/core/people/rules/import/cells"
 import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { openPart } from "@/lib/core/people/rules/open-part"
 import { draftOf, sentOf } from "@/lib/core/people/rules/typed-value"
 import { bulkPatch, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import { BLANK_PERSON, BULK_FIELDS, FIELD_NAMES, fieldOf } from "@/lib/core/people/schema/fields"
+import { type Actor, ROLES } from "@/lib/kernel/actor"
 
 /** Something said in every field, those of tomorrow among them. */
 const said = { line: "某", paragraph: "某", number: 3, tick: true, choice: "某" }

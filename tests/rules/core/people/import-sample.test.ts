@@ -2,8 +2,8 @@ import { beforeAll, describe, expect, it } from "vitest"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
-import { printFontCoverage } from "@/lib/platform/fonts"
 import type { Table } from "@/lib/kernel/sheets/sheet"
+import { printFontCoverage } from "@/lib/platform/fonts"
 import { carriedOut, codesOf, NOBODY, planOf, sampleFile, tablesOf } from "./sample"
 
 let roster: Table[]

@@ -3,8 +3,8 @@ import { type Imported, saidBy } from "@/lib/core/people/rules/import/changes"
 import { type ImportPlan, type ImportSituation, planImport } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import type { GroupRow, ListedPerson } from "@/lib/core/people/schema"
-import { readTables } from "@/lib/platform/xlsx"
 import type { Table } from "@/lib/kernel/sheets/sheet"
+import { readTables } from "@/lib/platform/xlsx"
 
 export const sampleFile = (name: string): Uint8Array => readFileSync(`prisma/sample/county-session/${name}`)
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { instantOf } from "@/lib/kernel/zoned"
 import { leaveWords } from "@/lib/core/notices/rules/leave-words"
-import { wordsFor } from "@/lib/platform/messages"
 import { leaveChoices, leaveSpan, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { leavePart } from "@/lib/core/presence/schema"
+import { instantOf } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
 
 const ZONE = "Asia/Shanghai"
 const at = (day: string, time: string): Date => instantOf(day, time, ZONE) ?? new Date(Number.NaN)

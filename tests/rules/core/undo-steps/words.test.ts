@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
-import { wordsFor } from "@/lib/platform/messages"
 import { needsOf } from "@/lib/core/undo-steps/rules/needs"
 import { stepText, stepTime } from "@/lib/core/undo-steps/rules/words"
 import { type StepHead, stepWords } from "@/lib/core/undo-steps/schema"
+import { wordsFor } from "@/lib/platform/messages"
 
 const AT = Date.UTC(2027, 0, 12, 1, 0) / 60_000
 const step = (words: object, who: string[] = []): StepHead => ({ ...stepWords.parse(words), who, id: "1", at: AT })

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { clockText } from "@/lib/kernel/day-minutes"
-import { readTables } from "@/lib/platform/xlsx"
-import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readHours } from "@/lib/core/venues/rules/hours"
 import { changesNothing, type KnownVenues, planRoomsImport } from "@/lib/core/venues/rules/import/plan"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { clockText } from "@/lib/kernel/day-minutes"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { readTables } from "@/lib/platform/xlsx"
 
 const nothing: KnownVenues = { venues: [], rooms: [], travel: {} }
 const sampleTables = async (): Promise<Table[]> => {

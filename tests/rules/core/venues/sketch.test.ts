@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
-import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 
 /** One line a row, cells parted by "|"; "." is an empty cell. */
 const sheet = (text: string, name = "Sheet1"): Table => ({

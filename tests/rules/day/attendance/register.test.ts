@@ -1,5 +1,6 @@
 import { expect, it } from "vitest"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { attendanceSettings } from "@/lib/core/events/schema/attendance"
 import { checkInCode, codeDigest } from "@/lib/day/attendance/rules/codes"
 import { isStillIn, repeatsOf } from "@/lib/day/attendance/rules/door"
 import { dayStanding, NO_MOVEMENTS, replay } from "@/lib/day/attendance/rules/fold"
@@ -14,7 +15,6 @@ import type {
   MeetingTimes,
   RollPerson,
 } from "@/lib/day/attendance/schema/register"
-import { attendanceSettings } from "@/lib/core/events/schema/attendance"
 import { advanceClock, correctedTime } from "@/lib/kernel/device-clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { randomOf } from "@/tests/rules/seating/constraints/small"

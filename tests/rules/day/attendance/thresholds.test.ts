@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
-import { majorityOf, quorumOf } from "@/lib/day/attendance/rules/quorum"
 import { attendanceSettings } from "@/lib/core/events/schema/attendance"
+import { majorityOf, quorumOf } from "@/lib/day/attendance/rules/quorum"
 
 // Values worked out from the law, and those of published session reports.
 it.each([

@@ -9,8 +9,8 @@ import { copyDeed } from "@/lib/day/materials/schema/desk"
 import { BAND_ROWS } from "@/lib/platform/pdf/page-picture"
 import { drawPdfPage } from "@/lib/platform/pdf/read"
 import { watermarker } from "@/lib/platform/pdf/watermark"
-import { plainPdf } from "@/tests/support/plain-pdf"
 import { cleanEvent } from "@/tests/rules/workflows/readiness/clean-event"
+import { plainPdf } from "@/tests/support/plain-pdf"
 
 test.each([
   ["秘密★1年", "秘密"],

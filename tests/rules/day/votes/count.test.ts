@@ -1,9 +1,9 @@
 import { expect, it } from "vitest"
-import { wordsFor } from "@/lib/platform/messages"
 import { candidateRange, nextRoundOf } from "@/lib/day/votes/rules/candidates"
 import { countBallots } from "@/lib/day/votes/rules/count"
 import { ballotCount } from "@/lib/day/votes/schema/count"
 import type { ElectionPost } from "@/lib/day/votes/schema/election"
+import { wordsFor } from "@/lib/platform/messages"
 import { tryMistypedCounts } from "@/tests/support/count-sheets"
 
 const countOf = (seats: number, votes: Record<string, number>, others = {}, head = {}) => {

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest"
 import type { RollPerson } from "@/lib/day/attendance/schema/register"
-import { sentenceText } from "@/lib/kernel/sentence"
 import { electionProblems, electionWarnings, proposeTellers, writeInWarnings } from "@/lib/day/votes/rules/eligibility"
 import { isForDeputies } from "@/lib/day/votes/rules/offices"
 import { namesInText } from "@/lib/day/votes/rules/pasted-names"
 import type { ElectionPost } from "@/lib/day/votes/schema/election"
+import { sentenceText } from "@/lib/kernel/sentence"
 import { CHINESE_VOTES, NINETY_IN, plainElection } from "@/tests/support/elections"
 
 const listed = (name: string, more: Partial<RollPerson> = {}): RollPerson => ({

@@ -1,5 +1,4 @@
 import { expect, it } from "vitest"
-import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import { freeColour } from "@/lib/day/votes/rules/candidates"
 import { ballotsMissing, electionCount, postsToFollow } from "@/lib/day/votes/rules/double-entry"
 import { ballotBlocks, sheetBlocks } from "@/lib/day/votes/rules/papers"
@@ -13,6 +12,7 @@ import {
 } from "@/lib/day/votes/rules/reports"
 import { nextTitle, roundTitle, votesSentence } from "@/lib/day/votes/rules/sentences"
 import { BALLOT_COLOURS, type ElectionRules, type KeptElection, USUAL_RULES } from "@/lib/day/votes/schema/election"
+import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import { CHINESE_VOTES, confirmedElection, NINETY_IN, plainElection } from "@/tests/support/elections"
 
 const withSetup = (election: KeptElection, part: Partial<KeptElection["setup"]>): KeptElection => ({

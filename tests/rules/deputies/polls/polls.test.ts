@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest"
+import { boxStates } from "@/lib/day/votes/rules/double-entry"
 import { pollWords } from "@/lib/deputies/polls/queries/polls"
 import { asElection, lineName } from "@/lib/deputies/polls/rules/as-election"
 import { itemsText, readItems } from "@/lib/deputies/polls/rules/items"
@@ -6,7 +7,6 @@ import { papersOfPoll } from "@/lib/deputies/polls/rules/papers"
 import { pollResult, termsToFollow } from "@/lib/deputies/polls/rules/result"
 import { outcomeSentences, ruleSentence } from "@/lib/deputies/polls/rules/sentences"
 import { type KeptPoll, type PollKind, pollSetup } from "@/lib/deputies/polls/schema/poll"
-import { boxStates } from "@/lib/day/votes/rules/double-entry"
 import { NINETY_IN, plainElection } from "@/tests/support/elections"
 
 const WORDS = pollWords("zh-CN")

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import { readDocumentLines } from "@/lib/platform/xlsx"
 import { itemOfLines } from "@/lib/deputies/suggestions/rules/from-document"
 import { deputyLabel, deputyNamed, splitNames } from "@/lib/deputies/suggestions/rules/names"
 import { countMotion, fallsShort } from "@/lib/deputies/suggestions/rules/signers"
@@ -8,6 +7,7 @@ import { lengthFault, partFault } from "@/lib/deputies/suggestions/rules/text"
 import { proposedUnit, unitsOfChoice } from "@/lib/deputies/suggestions/rules/units"
 import type { Intake } from "@/lib/deputies/suggestions/schema/intake"
 import type { Signer } from "@/lib/deputies/suggestions/schema/item"
+import { readDocumentLines } from "@/lib/platform/xlsx"
 import { wordFile } from "@/tests/support/word-file"
 
 const TEXT = { title: "关于修路的建议", cause: "", grounds: "路面破损。", plan: "重新铺设。" }

@@ -1,14 +1,14 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
+import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { readLedgerRow } from "@/lib/follow-up/follow-up/rules/import/row"
 import { type LampFacts, lampOf } from "@/lib/follow-up/follow-up/rules/lamp"
 import { recounted } from "@/lib/follow-up/follow-up/rules/recount"
 import { daysLate, standingOf } from "@/lib/follow-up/follow-up/rules/standing"
 import type { Step, StepKind } from "@/lib/follow-up/follow-up/schema/item"
-import { dayAfter } from "@/lib/kernel/when/days"
-import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { dayAfter } from "@/lib/kernel/when/days"
 
 /** A Monday. */
 const START = "2025-03-03"

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { stampOf } from "@/lib/kernel/zoned"
 import { readBusy } from "@/lib/integration/neighbours/rules/read-busy"
 import { requestState } from "@/lib/integration/neighbours/rules/request-state"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { stampOf } from "@/lib/kernel/zoned"
 
 const ZONE = "Asia/Shanghai"
 const NOW = toMinutes(new Date("2027-03-01T01:00:00Z"))

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { stampOf } from "@/lib/kernel/zoned"
 import { groupArrivals } from "@/lib/logistics/buses/rules/pick-ups"
 import { readArrival } from "@/lib/logistics/buses/rules/read-arrival"
 import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { stampOf } from "@/lib/kernel/zoned"
 import { arrival, EVENT } from "./ground"
 
 test.each([

@@ -1,10 +1,10 @@
-import type { Bus, BusContext, BusRun } from "@/lib/logistics/buses/schema"
-import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
 import { eventSettings } from "@/lib/core/events/schema"
 import { presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import { person, room } from "@/tests/support/plain"
+import type { Bus, BusContext, BusRun } from "@/lib/logistics/buses/schema"
+import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
 import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { person, room } from "@/tests/support/plain"
 
 export const EVENT = {
   startsOn: "2027-01-13",

@@ -6,8 +6,8 @@ import { offersFor } from "@/lib/logistics/buses/rules/offers"
 import { proposeRiders, splitParties } from "@/lib/logistics/buses/rules/propose"
 import { absentRiders, shuttlesOf, withSeats } from "@/lib/logistics/buses/rules/shuttles"
 import type { BusContext, BusPlan } from "@/lib/logistics/buses/schema"
-import { person } from "@/tests/support/plain"
 import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { person } from "@/tests/support/plain"
 import { bus, contextOf, onLeave, run } from "./ground"
 
 const WISH = { anew: false, lodgedOnly: false }

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
+import { presenceIndex } from "@/lib/core/presence/rules/at-meeting"
+import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { headsOf, plannedDays, realDays } from "@/lib/logistics/costs/rules/days"
 import { isForbiddenExpense } from "@/lib/logistics/costs/rules/forbidden"
 import { dailyFen, quotaOn, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
 import { againstQuota, costOfOneMore } from "@/lib/logistics/costs/rules/sums"
 import type { CostLine, CostPart } from "@/lib/logistics/costs/schema"
 import { costItemAsk } from "@/lib/logistics/costs/schema/asks"
-import { presenceIndex } from "@/lib/core/presence/rules/at-meeting"
-import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 
 const line = (part: CostPart, fen: number): CostLine => ({ part, kind: "item", title: "", quantity: 0, fen })
 const quota = { ...SHIPPED_QUOTAS[0], validFrom: "2026-01-01", lodgingFen: 300, mealsFen: 100, otherFen: 100 }

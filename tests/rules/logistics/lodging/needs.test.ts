@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
+import { presenceIndex, type Said } from "@/lib/core/presence/rules/at-meeting"
+import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { floorOf, roomNumbersIn } from "@/lib/logistics/lodging/rules/labels"
 import { needsOf } from "@/lib/logistics/lodging/rules/needs"
 import { lacking, leftBehind, releasesOf, situationOf } from "@/lib/logistics/lodging/rules/situation"
 import type { Lodging, Wishes } from "@/lib/logistics/lodging/schema"
-import { presenceIndex, type Said } from "@/lib/core/presence/rules/at-meeting"
-import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { person } from "@/tests/support/plain"
 
 const event = { startsOn: "2027-01-12", endsOn: "2027-01-15", zone: "Asia/Shanghai" }

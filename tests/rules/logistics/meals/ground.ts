@@ -2,8 +2,8 @@ import { shuttlesOf } from "@/lib/logistics/buses/rules/shuttles"
 import type { BusContext, BusPlan } from "@/lib/logistics/buses/schema"
 import type { MealContext } from "@/lib/logistics/meals/rules/count"
 import type { Sitting } from "@/lib/logistics/meals/schema"
-import { EVENT } from "../buses/ground"
 import { NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { EVENT } from "../buses/ground"
 
 export const NOON = NINE + 180
 

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
-import { scoreOf } from "@/lib/schedule/arrangement/rules/score"
 import { run } from "@/lib/cli/arrange"
 import { searchLoop } from "@/lib/cli/arrange/loop"
 import { readProblem } from "@/lib/cli/arrange/problem-file"
-import { commandOf } from "@/tests/support/command"
+import { scoreOf } from "@/lib/schedule/arrangement/rules/score"
 import { smallProblem } from "@/tests/support/arrangement/random-problem"
+import { commandOf } from "@/tests/support/command"
 
 const huiwu = commandOf(run)
 const folder = mkdtempSync(path.join(tmpdir(), "arrange-"))

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { rearrange } from "@/lib/schedule/arrangement/rules/fewest/rearrange"
 import { planAfter } from "@/lib/schedule/arrangement/rules/from-plan/back"
 import type { ProposedMove } from "@/lib/schedule/arrangement/schema/wishes"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { blocksPublishing } from "@/lib/kernel/severity"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { randomOf } from "@/tests/support/random"
 import { at, meeting, planOf } from "../conflicts/plans"
 

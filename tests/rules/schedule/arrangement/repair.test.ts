@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { timeOf } from "@/lib/kernel/zoned"
 import { isRepair, repair } from "@/lib/schedule/arrangement/rules/fewest/repair"
 import { type ArrangeForm, askedBy, usualFor } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import { withoutNeedless } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { timeOf } from "@/lib/kernel/zoned"
 import { at, meeting, planOf, ZONE } from "../conflicts/plans"
 import { samplePlan } from "../conflicts/sample"
 

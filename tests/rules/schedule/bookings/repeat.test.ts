@@ -1,6 +1,13 @@
 import { RRuleTemporal } from "rrule-temporal"
 import { describe, expect, it, test } from "vitest"
-import { EVERY, type Every, type Repeat, repeatFrom, repeatOfRule, ruleTextOf } from "@/lib/schedule/bookings/rules/repeat"
+import {
+  EVERY,
+  type Every,
+  type Repeat,
+  repeatFrom,
+  repeatOfRule,
+  ruleTextOf,
+} from "@/lib/schedule/bookings/rules/repeat"
 
 /** The days a rule gives, by the library the bookings are expanded with. */
 const daysOf = (day: string, rule: string): string[] =>

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from "vitest"
 import { gapsOf, hoursOf, slotAt } from "@/components/schedule/bookings/stretch"
-import type { RoomEntry } from "@/lib/schedule/bookings/schema"
-import { inLanes } from "@/lib/kernel/lanes"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { inLanes } from "@/lib/kernel/lanes"
+import type { RoomEntry } from "@/lib/schedule/bookings/schema"
 import { room as plainRoom } from "@/tests/support/plain"
 
 const DAY = 1440 * 20_000

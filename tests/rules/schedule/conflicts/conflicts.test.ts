@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan, OutsideHold } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, person, planOf, room, who } from "./plans"
 import { told } from "./told"
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { refusingFindings } from "@/lib/schedule/conflicts/rules/refusing"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { meeting, planOf } from "./plans"
 import { generator } from "./random-plan"
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { availability, runsOf } from "@/lib/schedule/conflicts/rules/finder/availability"
@@ -9,7 +10,6 @@ import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { randomOf } from "@/tests/support/random"
 import { at, meeting, planOf, room, who } from "./plans"
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { adHocAsk, askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { at, meeting, planOf, room } from "./plans"
 
 /** Who looks is the meeting "x"; what the plan says about every room, as "verdict room code code". */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { dayGrades, stretchesOf } from "@/lib/schedule/conflicts/rules/finder/day-grades"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes, timeOffer } from "@/lib/schedule/conflicts/rules/finder/free-times"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, planOf, room } from "./plans"
 
 const DAY = { iso: "2027-01-12", from: at("00:00"), to: at("2027-01-13 00:00") }

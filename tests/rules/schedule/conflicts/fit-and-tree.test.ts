@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { deriveOccupancy } from "@/lib/schedule/conflicts/rules/ledger"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, person, room, who } from "./plans"
 import { told } from "./told"
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { mealStretches } from "@/lib/schedule/arrangement/rules/from-plan/meals"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
@@ -7,7 +8,6 @@ import { momentOf } from "@/lib/schedule/conflicts/rules/finder/moment"
 import { timeReasons } from "@/lib/schedule/conflicts/rules/finder/time-reasons"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { ofKind } from "./of-kind"
 import { at, meeting, planOf, who } from "./plans"
 

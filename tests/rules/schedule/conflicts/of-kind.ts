@@ -1,6 +1,6 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { planOf } from "./plans"
 
 /** The findings of one kind. */

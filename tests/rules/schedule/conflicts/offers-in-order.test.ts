@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { timeOf } from "@/lib/kernel/zoned"
 import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes } from "@/lib/schedule/conflicts/rules/finder/free-times"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { timeOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, planOf, ZONE } from "./plans"
 
 const clock = (minute: number): string => timeOf(fromMinutes(minute), ZONE)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import type { ConflictSettings } from "@/lib/schedule/conflicts/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { ConflictSettings } from "@/lib/schedule/conflicts/schema"
 import { ofKind } from "./of-kind"
 import { meeting } from "./plans"
 

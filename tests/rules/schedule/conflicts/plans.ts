@@ -1,8 +1,8 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { toMinutes } from "@/lib/kernel/interval"
-import { instantOf } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem, ScopeRole } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
+import { toMinutes } from "@/lib/kernel/interval"
+import { instantOf } from "@/lib/kernel/zoned"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { person as plainPerson, room } from "@/tests/support/plain"
 
 export { room }

@@ -1,5 +1,5 @@
-import type { ConflictPlan, OutsideHold } from "@/lib/schedule/conflicts/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { ConflictPlan, OutsideHold } from "@/lib/schedule/conflicts/schema"
 import { at, meeting, person, planOf, room, who } from "./plans"
 
 /** mulberry32: the same numbers for the same seed everywhere. */

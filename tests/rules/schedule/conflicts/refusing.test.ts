@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import type { SeverityChoice } from "@/lib/kernel/severity"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { refusedIn, refusingFindings } from "@/lib/schedule/conflicts/rules/refusing"
 import { type ConflictPlan, FINDING_KINDS, type FindingKind } from "@/lib/schedule/conflicts/schema"
-import type { SeverityChoice } from "@/lib/kernel/severity"
 import { meeting, planOf } from "./plans"
 import { busyPlan, generator } from "./random-plan"
 

@@ -1,6 +1,6 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { planOf } from "./plans"
 
 /** "kind a/b minutes people" of every finding. */

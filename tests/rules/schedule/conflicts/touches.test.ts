@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { affectsNobody, moveImpact, NOTHING } from "@/lib/schedule/conflicts/rules/move-impact"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { affectsNobody, moveImpact, NOTHING } from "@/lib/schedule/conflicts/rules/move-impact"
 import { meeting } from "./plans"
 
 const NOW = meeting("a", "", "r", "p", { from: 540, to: 600 })

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { EVEN_RULES } from "@/lib/core/events/schema"
+import type { Seat } from "@/lib/core/venues/schema"
 import { closeRostrum, pullRostrum } from "@/lib/seating/rules/change/close-rostrum"
 import { type Line, movedCards } from "@/lib/seating/rules/change/line"
 import { rearrangeRow } from "@/lib/seating/rules/change/parity"
 import { rostrumOrder } from "@/lib/seating/rules/rostrum"
 import { rostrumSeats } from "@/lib/seating/rules/rostrum-seats"
-import type { Seat } from "@/lib/core/venues/schema"
 import { randomOf } from "@/tests/support/random"
 import { customs } from "../sample"
 

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
+import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import { proposeChange } from "@/lib/seating/rules/change/propose"
 import type { ChangeInput } from "@/lib/seating/rules/change/sort-out"
 import { checkSeating } from "@/lib/seating/rules/check"
@@ -6,7 +7,6 @@ import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { type SeatingSettings, seatingSettings } from "@/lib/seating/schema"
 import { CHANGE_METHODS, type ChangeMethod, lateChange } from "@/lib/seating/schema/change"
 import { FILLING_ORDERS } from "@/lib/seating/schema/orders"
-import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import { ask, sampleHall, sampleRoster } from "../sample"
 
 let plan: ChangeInput

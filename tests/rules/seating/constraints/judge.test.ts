@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
 import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import { judgeConstraints } from "@/lib/seating/rules/constraints/judge"
 import type { SeatReserve } from "@/lib/seating/schema"
-import type { HallGeometry } from "@/lib/core/venues/schema"
 import { person } from "../sample"
 import { meeting, member, requirement, rows, seatsFrom } from "./small"
 

@@ -1,8 +1,8 @@
 import type { Participant } from "@/lib/core/people/schema"
-import type { SeatHallInput, SeatTaken } from "@/lib/seating/schema"
-import { type Constraint, constraint } from "@/lib/seating/schema/constraint"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import type { SeatHallInput, SeatTaken } from "@/lib/seating/schema"
+import { type Constraint, constraint } from "@/lib/seating/schema/constraint"
 import { ask, person } from "../sample"
 
 /** A small seeded generator: a failing case can be run again by its number. */

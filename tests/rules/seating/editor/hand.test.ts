@@ -2,10 +2,10 @@ import { beforeEach, describe, expect, it, test } from "vitest"
 import { type Hand, makeHand } from "@/components/seating/seat-editor/hand/make-hand"
 import type { HandWorld } from "@/components/seating/seat-editor/hand/world"
 import { makeHandStore } from "@/components/seating/seat-editor/hand-store"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { decidePlacing, hallRows, placeIndex } from "@/lib/seating/rules/placing"
 import { afterStep } from "@/lib/seating/rules/steps"
 import type { SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 
 const rows = [
   { label: "1", blocks: [4] },

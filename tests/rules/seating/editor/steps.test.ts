@@ -1,10 +1,10 @@
 import { describe, expect, it, test } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { strays, whyUnseated } from "@/lib/seating/rules/beside"
 import { hallRows, placeIndex } from "@/lib/seating/rules/placing"
 import { planList } from "@/lib/seating/rules/plan-list"
 import { changedSeats, type MadeStep, withSteps } from "@/lib/seating/rules/steps"
 import { type SeatingPerson, type SeatingSeat, seatingSettings } from "@/lib/seating/schema"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 
 const sits = (participationId: string, seatId: string): SeatingSeat => ({
   participationId,

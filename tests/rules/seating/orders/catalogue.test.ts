@@ -214,7 +214,7 @@ describe("other occasions", () => {
 
 describe.each(LOCALES)("words in %s", (locale) => {
   const messages = JSON.parse(
-    readFileSync(join(import.meta.dirname, `../../../../messages/${locale}/orders.json`), "utf8"),
+    readFileSync(join(import.meta.dirname, `../../../../messages/${locale}/seating/orders.json`), "utf8"),
   )
   const fail = (error: Error): never => {
     throw error

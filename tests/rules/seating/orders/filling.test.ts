@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { sectionGrids } from "@/lib/seating/rules/grid"
 import { fillingSequence, middleOf } from "@/lib/seating/rules/orders/filling"
 import { FILLING_ORDERS, type FillingOrder } from "@/lib/seating/schema/orders"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 
 /** The numbers of a small hall as its rows show them from left to right. `blocks`: seats between aisles, row by row. */
 function numbered(blocks: readonly number[][], order: FillingOrder, blocked: string[] = []): string[] {

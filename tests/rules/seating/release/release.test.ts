@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { seatName } from "@/lib/core/venues/rules/seat-name"
+import { hallDescription } from "@/lib/core/venues/schema"
 import { rostrumAlarmOf, seatDifferences } from "@/lib/seating/rules/release/difference"
 import { decideReleaseStep } from "@/lib/seating/rules/release/flow"
 import { readAloud } from "@/lib/seating/rules/release/read-aloud"
 import { openedReading, sentReading } from "@/lib/seating/rules/release/sent-reading"
 import type { ReleaseStatus, ReleaseStep, SeatedList } from "@/lib/seating/schema/release"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import { seatName } from "@/lib/core/venues/rules/seat-name"
-import { hallDescription } from "@/lib/core/venues/schema"
 import { person, smallHall } from "../../../support/paper-plan"
 
 const geometry = hallGeometry(smallHall)

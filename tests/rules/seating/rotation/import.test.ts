@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest"
+import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { HISTORY_NEEDED, HISTORY_SPECS, sessionIn, sessionOfSheet } from "@/lib/seating/rules/rotation/import/fields"
 import { historyDigest, planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
 import type { PastSeat } from "@/lib/seating/schema/history"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
-import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { person } from "../sample"
 
 const member = (id: string, name: string, group: string, unit = "") =>

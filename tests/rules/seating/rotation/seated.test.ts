@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wordsFor } from "@/lib/platform/messages"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { fairness } from "@/lib/seating/rules/rotation/fairness"
@@ -9,7 +10,6 @@ import { type SeatHallInput, seatingSettings } from "@/lib/seating/schema"
 import type { PastSeat } from "@/lib/seating/schema/history"
 import { FILLING_ORDERS } from "@/lib/seating/schema/orders"
 import type { PlanToCheck } from "@/lib/seating/schema/plan-to-check"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { ask, customs, person, sampleHall, sampleRoster } from "../sample"
 
 const sessions = [1, 2, 3, 4, 5]

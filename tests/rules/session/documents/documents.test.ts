@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest"
+import { groupColour } from "@/lib/core/venues/rules/group-colours"
+import { wordsFor } from "@/lib/platform/messages"
 import { buildDocument } from "@/lib/session/documents/rules/build"
 import { cardFacts } from "@/lib/session/documents/rules/cards/facts"
 import type { ChartChoice } from "@/lib/session/documents/rules/chart/drawn"
@@ -12,8 +14,6 @@ import { buildSpreadsheet } from "@/lib/session/documents/rules/spreadsheet"
 import { documentAsk } from "@/lib/session/documents/schema"
 import { PATTERNS } from "@/lib/session/documents/schema/chart"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { wordsFor } from "@/lib/platform/messages"
-import { groupColour } from "@/lib/core/venues/rules/group-colours"
 import { bigHall, meeting, person, planOf, smallHall } from "@/tests/support/paper-plan"
 
 const now = new Date("2027-01-10T06:03:00Z")

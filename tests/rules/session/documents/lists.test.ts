@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest"
+import { hallDescription } from "@/lib/core/venues/schema"
+import { wordsFor } from "@/lib/platform/messages"
+import { renderPdf } from "@/lib/platform/typst"
 import { indexDocument } from "@/lib/session/documents/rules/name-index"
 import type { Paper } from "@/lib/session/documents/rules/paper"
 import { photoDocument } from "@/lib/session/documents/rules/photo"
 import { readAloudDocument } from "@/lib/session/documents/rules/read-aloud"
 import { tablePlanDocument } from "@/lib/session/documents/rules/table-plan"
-import { wordsFor } from "@/lib/platform/messages"
-import { renderPdf } from "@/lib/platform/typst"
-import { hallDescription } from "@/lib/core/venues/schema"
 import { bigHall, person, planOf, smallHall } from "@/tests/support/paper-plan"
 
 const paperOf = (plan: Paper["plan"]): Paper => ({

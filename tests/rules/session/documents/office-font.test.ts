@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { create } from "fontkit"
 import { afterEach, beforeEach, expect, it, vi } from "vitest"
+import { wordsFor } from "@/lib/platform/messages"
 import { buildDocument } from "@/lib/session/documents/rules/build"
 import { documentAsk } from "@/lib/session/documents/schema"
-import { wordsFor } from "@/lib/platform/messages"
 import { person, planOf, smallHall } from "@/tests/support/paper-plan"
 import { fontsOf } from "@/tests/support/pdf-text"
 

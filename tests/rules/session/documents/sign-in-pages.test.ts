@@ -1,8 +1,8 @@
 import { expect, it } from "vitest"
-import { buildDocument } from "@/lib/session/documents/rules/build"
-import { documentAsk } from "@/lib/session/documents/schema"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
+import { buildDocument } from "@/lib/session/documents/rules/build"
+import { documentAsk } from "@/lib/session/documents/schema"
 import { bigHall, person, planOf } from "@/tests/support/paper-plan"
 import { textOf } from "@/tests/support/pdf-text"
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest"
+import { wordsFor } from "@/lib/platform/messages"
 import { taskWords } from "@/lib/session/documents/rules/cards/changes"
 import { changesToList, staleCards } from "@/lib/session/documents/rules/printed/stale-cards"
 import { staleSheets } from "@/lib/session/documents/rules/printed/stale-sheets"
 import type { CardFact } from "@/lib/session/documents/schema/cards"
 import { type PrintedRecord, printedFormat } from "@/lib/session/documents/schema/printed"
-import { wordsFor } from "@/lib/platform/messages"
 
 const card = (id: string, seatId: string, more: Partial<CardFact> = {}): CardFact => ({
   id,

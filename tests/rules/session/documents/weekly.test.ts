@@ -1,12 +1,12 @@
 import { describe, expect, it, test } from "vitest"
-import { mondayOf, weekNumber, weekOf } from "@/lib/session/documents/rules/weekly/week-days"
-import { type WeeklyPaper, weeklyDocument } from "@/lib/session/documents/rules/weekly/weekly-list"
-import type { WeeklyItem } from "@/lib/session/documents/schema/weekly"
 import { toMinutes } from "@/lib/kernel/interval"
 import { LOCALES } from "@/lib/kernel/locale"
 import { instantOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
+import { mondayOf, weekNumber, weekOf } from "@/lib/session/documents/rules/weekly/week-days"
+import { type WeeklyPaper, weeklyDocument } from "@/lib/session/documents/rules/weekly/weekly-list"
+import type { WeeklyItem } from "@/lib/session/documents/schema/weekly"
 
 const zone = "Asia/Shanghai"
 const at = (day: string, time: string, where = zone) => toMinutes(instantOf(day, time, where) ?? new Date(Number.NaN))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 import { writeIcs } from "@/lib/platform/ics"
+import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 import { entry, seat } from "./entries"
 
 const words = {

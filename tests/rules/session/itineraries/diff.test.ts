@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from "vitest"
+import { wordsFor } from "@/lib/platform/messages"
 import { changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
 import { diffItineraries, diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
-import { wordsFor } from "@/lib/platform/messages"
 import { entry, seat } from "./entries"
 import { snapshot } from "./snapshots"
 

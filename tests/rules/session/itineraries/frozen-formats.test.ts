@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { z } from "zod"
+import { releaseFormat } from "@/lib/seating/schema/release-format"
 import { printedFormat } from "@/lib/session/documents/schema/printed"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { paperFormat } from "@/lib/session/letters/schema/paper"
-import { releaseFormat } from "@/lib/seating/schema/release-format"
 
 const stored = (name: string) => JSON.parse(readFileSync(`tests/fixtures/frozen/${name}.json`, "utf8"))
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { hallDrawing, seatMark, seatWay } from "@/lib/session/itineraries/rules/mini-map"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import { hallDrawing, seatMark, seatWay } from "@/lib/session/itineraries/rules/mini-map"
 
 const numbering = { scheme: "left-to-right" } as const
 const rows = (count: number) =>

@@ -1,6 +1,6 @@
 import { eventSettings } from "@/lib/core/events/schema"
-import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Participant } from "@/lib/core/people/schema"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { person as plainPerson, snapshotMeeting } from "@/tests/support/plain"
 
 export const person = (id: string, different: Partial<Participant> = {}): Participant =>

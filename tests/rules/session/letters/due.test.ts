@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
+import { noticeChecks } from "@/lib/core/notices/checks"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { draftedLetter } from "@/lib/session/letters/rules/draft"
 import { lastMinuteToSend } from "@/lib/session/letters/rules/due"
 import { letterContent } from "@/lib/session/letters/schema"
-import { noticeChecks } from "@/lib/core/notices/checks"
 import { cleanEvent, NINE } from "@/tests/rules/workflows/readiness/clean-event"
 
 /** The first meeting is on 13 January, so a month before it is 31 days. */

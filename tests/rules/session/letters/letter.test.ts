@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process"
 import { expect, test } from "vitest"
+import { renderPdf } from "@/lib/platform/typst"
+import { openZip } from "@/lib/platform/xlsx/zip"
 import { titleLines } from "@/lib/session/letters/rules/paper"
 import type { LetterPaper } from "@/lib/session/letters/schema/paper"
 import { letterDocx } from "@/lib/session/letters/templates/docx"
-import { renderPdf } from "@/lib/platform/typst"
-import { openZip } from "@/lib/platform/xlsx/zip"
 import { isInstalled } from "@/tests/support/installed"
 import { collisions, textOf } from "@/tests/support/pdf-text"
 

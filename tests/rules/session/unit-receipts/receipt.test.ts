@@ -4,7 +4,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { problemText, readReplies } from "@/lib/session/unit-receipts/rules/sheet"
 import { tablesOf } from "@/tests/rules/core/people/sample"
 
-const t = wordsFor("zh-CN", "units")
+const t = wordsFor("zh-CN", "unitReceipts")
 const members = ["何立秋", "罗雪"].map((name) => ({ id: name, name, category: "DEPUTY" as const }))
 const fixture = (name: string): string => readFileSync(`tests/fixtures/sheets/${name}`, "utf8")
 const repliesOf = async (text: string) => readReplies(await tablesOf("回执.csv", Buffer.from(text)), members, [t])

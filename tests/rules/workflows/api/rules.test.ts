@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { rateLimit } from "@/lib/workflows/api/rules/rate"
-import { freeTimesOf } from "@/lib/workflows/api/rules/times"
+import { overlaps } from "@/lib/kernel/interval"
 import type { RoomFacts } from "@/lib/schedule/bookings/rules/facts"
 import { isOpen } from "@/lib/schedule/bookings/rules/opening"
-import { overlaps } from "@/lib/kernel/interval"
+import { rateLimit } from "@/lib/workflows/api/rules/rate"
+import { freeTimesOf } from "@/lib/workflows/api/rules/times"
 import { pickerOf, randomOf } from "@/tests/support/random"
 
 test("a key is refused beyond its limit until its minute is over, and other keys are not", () => {

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { contact, id, inEvent, instant, of, perhaps, prose } from "@/lib/kernel/tables/columns"
+import { emptier } from "@/lib/kernel/tables/plan-rows"
+import { fileColumnsOf, planTable, recordTable } from "@/lib/kernel/tables/table"
 import { withoutPersonalData } from "@/lib/workflows/event-file/rules/anonymous"
 import { forNextTime } from "@/lib/workflows/event-file/rules/next-time"
 import { parseEventFile, rowsIn } from "@/lib/workflows/event-file/rules/read"
 import { eventFile } from "@/lib/workflows/event-file/schema/file"
 import { FILE_TABLES } from "@/lib/workflows/event-file/schema/tables"
-import { contact, id, inEvent, instant, of, perhaps, prose } from "@/lib/kernel/tables/columns"
-import { emptier } from "@/lib/kernel/tables/plan-rows"
-import { fileColumnsOf, planTable, recordTable } from "@/lib/kernel/tables/table"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 
 const file = eventFile.parse(JSON.parse(readFileSync("tests/fixtures/frozen/event-1.json", "utf8")))

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { UNTIL_FIRST_FAULT } from "@/lib/kernel/first-fault"
+import { bulkOf } from "@/lib/kernel/json/read"
 import { PAGE_LIMITS } from "@/lib/workflows/event-file/rules/bulk"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { fileTables } from "@/lib/workflows/event-file/schema/tables"
-import { UNTIL_FIRST_FAULT } from "@/lib/kernel/first-fault"
-import { bulkOf } from "@/lib/kernel/json/read"
 
 const text = readFileSync("tests/fixtures/frozen/event-1.json", "utf8")
 const times = (count: number, item: (at: number) => string): string =>

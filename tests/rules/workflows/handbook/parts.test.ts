@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { planParts } from "@/lib/workflows/handbook/rules/parts"
 import { wordsFor } from "@/lib/platform/messages"
+import { planParts } from "@/lib/workflows/handbook/rules/parts"
 import { bigHall, meeting, person, planOf } from "@/tests/support/paper-plan"
 
 const people = [

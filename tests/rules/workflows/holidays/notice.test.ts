@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import { workingDay } from "@/lib/core/office/rules/working-day"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { readHolidayNotice } from "@/lib/workflows/holidays/rules/notice"
 import { holidayYears, runsOf } from "@/lib/workflows/holidays/rules/years"
-import { dayAfter } from "@/lib/kernel/when/days"
-import { workingDay } from "@/lib/core/office/rules/working-day"
 import { noticeOf, REAL_YEARS } from "@/tests/support/holiday-notices"
 
 function read(text: string, thisYear = 2026) {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { FLOORS } from "@/tests/support/architecture/place"
+import { NOUN_FOLDERS } from "@/tests/support/architecture/place"
 
 const read = (file: string): string => readFileSync(file, "utf8")
 
@@ -23,12 +23,12 @@ const EXPORTS = {
   waiting: "waiting",
 }
 
-const nouns = FLOORS.slice(0, FLOORS.indexOf("undo") + 1)
-const modules = nouns.flatMap((noun) =>
-  readdirSync(`lib/${noun}`, { recursive: true, encoding: "utf8" })
+const modules = NOUN_FOLDERS.flatMap((folder) => {
+  const noun = /name: "([\w-]+)"/.exec(read(`${folder}/noun.ts`))[1]
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => /^(?:queries|store)\b.*\.ts$/.test(file))
-    .map((file) => ({ noun, path: `@/lib/${noun}/${file.replace(/\.ts$/, "")}`, text: read(`lib/${noun}/${file}`) })),
-)
+    .map((file) => ({ noun, path: `@/${folder}/${file.replace(/\.ts$/, "")}`, text: read(`${folder}/${file}`) }))
+})
 
 test("every list of answers is known here", () => {
   expect(readdirSync("lib/workflows/nouns/answers").sort()).toEqual(

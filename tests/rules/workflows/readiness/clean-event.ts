@@ -2,9 +2,9 @@ import { eventSettings } from "@/lib/core/events/schema"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { PlainSaid } from "@/lib/core/presence/rules/plain"
-import type { EventSnapshot } from "@/lib/workflows/readiness/rules/registry"
 import { blankTask } from "@/lib/session/tasks/rules/task"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
+import type { EventSnapshot } from "@/lib/workflows/readiness/rules/registry"
 import { person, room } from "@/tests/support/plain"
 
 export type Open<T> = T extends Date ? T : { -readonly [K in keyof T]: Open<T[K]> }

@@ -1,7 +1,7 @@
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { DutyFacts } from "@/lib/day/duty/schema"
 import type { IncidentLine, TroubleFacts } from "@/lib/day/incidents/schema"
 import { incidentEntryKind } from "@/lib/day/incidents/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { draftSteps } from "@/lib/day/run-sheet/rules/edit"
 import { paperMark, rostrumMark } from "@/lib/day/run-sheet/rules/fields"
 import type { StoredSheet } from "@/lib/day/run-sheet/schema"

@@ -1,13 +1,13 @@
-import { badgeMark } from "@/lib/day/attendance/rules/badges"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { NoticeList } from "@/lib/core/notices/checks"
 import type { Participant } from "@/lib/core/people/schema"
-import type { CheckedText } from "@/lib/session/proofreading/schema"
+import { badgeMark } from "@/lib/day/attendance/rules/badges"
 import type { StageFacts } from "@/lib/seating/checks"
 import { besideHoles } from "@/lib/seating/rules/holes"
+import type { CheckedText } from "@/lib/session/proofreading/schema"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
-import { person } from "@/tests/support/plain"
 import { rows } from "@/tests/rules/seating/constraints/small"
+import { person } from "@/tests/support/plain"
 import { type CleanEvent, iso, meeting as meetingAt, NINE, type Open, scopeOf, soundTask } from "./clean-event"
 
 /** Breaks one rule. `n`, a whole number, chooses where and by how much; neighbours in the table get different places. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { findAll } from "@/lib/core/findings/rules/find"
-import { fromMinutes } from "@/lib/kernel/interval"
 import { meetingChecks } from "@/lib/core/meetings/checks"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { type Reached, readinessRows } from "@/lib/workflows/readiness/rules/board"
 import { type GateClosed, gatesOf, signedFor } from "@/lib/workflows/readiness/rules/gates"
 import { CHECKS, type EventSnapshot } from "@/lib/workflows/readiness/rules/registry"

@@ -1,9 +1,9 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { DEFAULT_MEALS } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { TaskForRules } from "@/lib/session/tasks/rules/key-tasks"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { room } from "@/tests/support/plain"
 import { cleanEvent, meeting, NINE, type Open, scopeOf } from "./clean-event"
 

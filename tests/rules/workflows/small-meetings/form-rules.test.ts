@@ -1,11 +1,11 @@
 import { expect, it } from "vitest"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { validateHall } from "@/lib/core/venues/rules/hall-check"
+import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 import { agendaItems } from "@/lib/workflows/small-meetings/rules/agenda"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 import { ordinalOf, withOrdinal, withTerm } from "@/lib/workflows/small-meetings/rules/series"
 import { settleName } from "@/lib/workflows/small-meetings/rules/settle-name"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import { validateHall } from "@/lib/core/venues/rules/hall-check"
-import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 
 it.each([
   ["县十九届人大常委会第九次会议", 9, 10, "县十九届人大常委会第十次会议"],

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { readTables } from "@/lib/platform/xlsx"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { readTables } from "@/lib/platform/xlsx"
 import { importJobs } from "@/lib/workflows/start/rules/imports"
 import { recogniseDocument, recogniseTables } from "@/lib/workflows/start/rules/recognise"
 import { titleIn } from "@/lib/workflows/start/rules/title"

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { workingDay } from "@/lib/core/office/rules/working-day"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Branch, periodAround, treeOf } from "@/lib/workflows/year/rules/periods"
 import { type Ground, type PlannedBody, proposeYear } from "@/lib/workflows/year/rules/propose"

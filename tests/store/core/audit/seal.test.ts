@@ -1,11 +1,11 @@
 import { setTimeout as pause } from "node:timers/promises"
 import { Client } from "pg"
 import { beforeEach, describe, expect, it, vi } from "vitest"
+import { main } from "@/lib/cli/main"
 import { verifyAudit } from "@/lib/core/audit/queries/verify"
 import { anchorText } from "@/lib/core/audit/rules/chain"
 import { writeAudits } from "@/lib/core/audit/store"
 import { sealAudit } from "@/lib/core/audit/store/seal"
-import { main } from "@/lib/cli/main"
 import { db } from "@/lib/platform/db"
 import { asOwner, freshDatabase } from "@/tests/support/database"
 

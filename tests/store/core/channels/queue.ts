@@ -1,5 +1,5 @@
-import type { SendingChannel } from "@/lib/kernel/channels"
 import { enqueue } from "@/lib/core/notices/store/outbox"
+import type { SendingChannel } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { minute } from "./sending"

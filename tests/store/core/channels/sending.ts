@@ -1,16 +1,16 @@
 import { openChannels } from "@/lib/core/channels/queries"
 import { saveChannelAsk } from "@/lib/core/channels/schema"
 import { saveChannel } from "@/lib/core/channels/store"
-import type { UserActor } from "@/lib/kernel/actor"
 import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { noticeInput } from "@/lib/core/notices/schema"
 import { drainChannel } from "@/lib/core/notices/store/pump"
 import { sendNotice } from "@/lib/core/notices/store/send"
+import type { UserActor } from "@/lib/kernel/actor"
 import { openChannel } from "@/lib/platform/channels/open"
 import { db } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
-import { makeUser } from "@/tests/support/users"
 import { at, type SmallSession } from "@/tests/store/workflows/publishing/session"
+import { makeUser } from "@/tests/support/users"
 
 /** Minutes after a morning a week before the small session, away from the full and the half hour. */
 export const minute = (later: number): Date => new Date(at("2027-01-06", "09:05").getTime() + later * 60_000)

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { db } from "@/lib/platform/db"
+import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { freshDatabase } from "@/tests/support/database"
 import { largeEvent } from "@/tests/support/large-event"
 import { makeUser } from "@/tests/support/sample-event"

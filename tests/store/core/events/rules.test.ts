@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventSettings } from "@/lib/core/events/schema"
 import { updateRules, updateSettings } from "@/lib/core/events/store/update"
 import { db } from "@/lib/platform/db"
+import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
 import { freshDatabase } from "@/tests/support/database"
 import { event } from "../meetings/stage"
 

@@ -1,9 +1,9 @@
-import type { UserActor } from "@/lib/kernel/actor"
-import type { Outcome } from "@/lib/kernel/outcome"
 import { importScheduleFile } from "@/lib/core/meetings/store/import"
 import { importAny, previewAny } from "@/lib/core/meetings/store/import-any"
-import { db } from "@/lib/platform/db"
 import { importRoomsFile } from "@/lib/core/venues/store/import"
+import type { UserActor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
 import { calendar, entry } from "@/tests/support/calendar"
 
 /** A meeting on 12 January as a file tells of it; `id`: what the file knows it by. */

@@ -1,15 +1,15 @@
 import { beforeEach, expect, test } from "vitest"
+import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { moveMeeting } from "@/lib/core/meetings/store/move"
+import { toMinutes } from "@/lib/kernel/interval"
+import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
-import { toMinutes } from "@/lib/kernel/interval"
-import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
-import { moveMeeting } from "@/lib/core/meetings/store/move"
-import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
 import { booking } from "@/tests/store/schedule/bookings/stage"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase({ forEachTest: true })
 

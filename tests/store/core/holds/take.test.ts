@@ -1,12 +1,12 @@
 import { beforeEach, expect, test } from "vitest"
-import { Prisma } from "@/lib/generated/prisma/client"
-import { accept } from "@/lib/kernel/outcome"
 import { JUDGED, takeTime } from "@/lib/core/holds/store/take"
 import { ledgerTransaction, lockRooms } from "@/lib/core/holds/store/transaction"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { accept } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { freshDatabase } from "@/tests/support/database"
 import { book, ledger, minutesAt, room, user } from "@/tests/store/schedule/bookings/stage"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

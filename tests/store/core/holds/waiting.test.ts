@@ -1,4 +1,14 @@
 import { describe, expect, test } from "vitest"
+import { deleteEvent } from "@/lib/core/events/store/remove"
+import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { createMeeting } from "@/lib/core/meetings/store/create"
+import { moveMeeting, moveMeetings } from "@/lib/core/meetings/store/move"
+import { deleteMeeting } from "@/lib/core/meetings/store/remove"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { roomInput } from "@/lib/core/venues/schema"
+import { saveRoom } from "@/lib/core/venues/store/room"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
 import { closureAsk, createSeriesAsk } from "@/lib/schedule/bookings/schema"
@@ -10,18 +20,19 @@ import { freeUnusedRooms } from "@/lib/schedule/bookings/store/free-unused"
 import { createSeries } from "@/lib/schedule/bookings/store/series"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
-import { deleteEvent } from "@/lib/core/events/store/remove"
-import type { UserActor } from "@/lib/kernel/actor"
-import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
-import { createMeeting } from "@/lib/core/meetings/store/create"
-import { moveMeeting, moveMeetings } from "@/lib/core/meetings/store/move"
-import { deleteMeeting } from "@/lib/core/meetings/store/remove"
-import { updateMeeting } from "@/lib/core/meetings/store/update"
-import { db } from "@/lib/platform/db"
-import { roomInput } from "@/lib/core/venues/schema"
-import { saveRoom } from "@/lib/core/venues/store/room"
+import {
+  book,
+  booking,
+  done,
+  drift,
+  event,
+  ledger,
+  minutesAt,
+  NOW,
+  room,
+  user,
+} from "@/tests/store/schedule/bookings/stage"
 import { freshDatabase } from "@/tests/support/database"
-import { book, booking, done, drift, event, ledger, minutesAt, NOW, room, user } from "@/tests/store/schedule/bookings/stage"
 import { ask } from "../meetings/stage"
 import { fromCalendar, fromSchedule, marginsFromFile } from "./files"
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { accept } from "@/lib/kernel/outcome"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { accept } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
 import { ledger, minutesAt, room } from "./stage"

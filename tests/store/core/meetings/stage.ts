@@ -1,7 +1,7 @@
+import { type CreateMeeting, createMeetingAsk } from "@/lib/core/meetings/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
-import { type CreateMeeting, createMeetingAsk } from "@/lib/core/meetings/schema"
 import { db } from "@/lib/platform/db"
 import { makeUser } from "@/tests/support/users"
 

@@ -2,16 +2,16 @@ import { beforeAll, expect, it } from "vitest"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { chooseDelegateLanguage, chooseUserLanguage } from "@/lib/core/accounts/store/language"
 import { issueLinks } from "@/lib/core/accounts/store/links"
-import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { inboxOf } from "@/lib/core/notices/queries/inbox"
 import { audience, noticeInput } from "@/lib/core/notices/schema"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
+import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { book, room, user } from "@/tests/store/schedule/bookings/stage"
 import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

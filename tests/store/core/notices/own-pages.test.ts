@@ -8,11 +8,11 @@ import { purgeOutbox } from "@/lib/core/notices/store/outbox"
 import type { Mail } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import type {} from "@/lib/platform/mail"
-import { ask } from "@/tests/support/whole-state"
-import { freshDatabase } from "@/tests/support/database"
-import { rowsWithTokens } from "@/tests/support/stored-tokens"
 import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
+import { rowsWithTokens } from "@/tests/support/stored-tokens"
+import { ask } from "@/tests/support/whole-state"
 
 freshDatabase()
 

@@ -1,6 +1,6 @@
-import type { UserActor } from "@/lib/kernel/actor"
 import type { ParticipantInput } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { makeUser } from "@/tests/support/users"
 

@@ -1,7 +1,5 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import type { Actor, Role } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
 import { plainHallOfRoom } from "@/lib/core/venues/queries/halls"
 import { roomsFor, travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
 import { roomUsage } from "@/lib/core/venues/queries/usage"
@@ -17,6 +15,8 @@ import { saveRoom } from "@/lib/core/venues/store/room"
 import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
 import { setTravel } from "@/lib/core/venues/store/travel"
 import { deleteVenue, saveVenue } from "@/lib/core/venues/store/venue"
+import type { Actor, Role } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()

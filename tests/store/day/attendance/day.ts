@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto"
+import { askLeave } from "@/lib/core/presence/store/leave"
 import { bookFor } from "@/lib/day/attendance/queries/book"
 import { type SentEntry, type SyncAsk, syncAsk } from "@/lib/day/attendance/schema/asks"
 import { addDevice, pairDevice } from "@/lib/day/attendance/store/devices"
@@ -6,7 +7,6 @@ import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import { syncDevice } from "@/lib/day/attendance/store/sync"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { askLeave } from "@/lib/core/presence/store/leave"
 import { accepted, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 

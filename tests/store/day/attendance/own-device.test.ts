@@ -6,10 +6,10 @@ import { endOtherSessions, endOwnSession, openSession, signOut } from "@/lib/cor
 import { addOwnDevice, pairDevice } from "@/lib/day/attendance/store/devices"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { db, transaction } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
-import { makeUser } from "@/tests/support/users"
 import { accepted, published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
 import { MORNING, type OpeningDay, openingDay } from "./day"
 
 freshDatabase()

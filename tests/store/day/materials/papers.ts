@@ -1,11 +1,11 @@
 import type { z } from "zod"
-import type { Actor } from "@/lib/kernel/actor"
 import { saveMaterialAsk } from "@/lib/day/materials/schema/asks"
 import { saveMaterial, setReading } from "@/lib/day/materials/store/edit"
 import { setMaterialState } from "@/lib/day/materials/store/holders"
 import { attachFile } from "@/lib/day/materials/store/versions"
-import { plainPdf } from "@/tests/support/plain-pdf"
+import type { Actor } from "@/lib/kernel/actor"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { plainPdf } from "@/tests/support/plain-pdf"
 
 export const pdfFile = (pages: readonly string[], name = "报告.pdf"): File =>
   new File([new Uint8Array(plainPdf(pages))], name)

@@ -1,8 +1,6 @@
 import { expect, it } from "vitest"
-import { headCountsOf } from "@/lib/day/attendance/queries/book"
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { Actor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { headCountsOf } from "@/lib/day/attendance/queries/book"
 import { electionsOf, spokenVotingOf, votingFor } from "@/lib/day/votes/queries"
 import { electionCount } from "@/lib/day/votes/rules/double-entry"
 import { isCarried } from "@/lib/day/votes/rules/vote"
@@ -21,9 +19,11 @@ import {
   typeSheet,
 } from "@/lib/day/votes/store/election"
 import { recordVote } from "@/lib/day/votes/store/vote"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { DEPUTIES, onTheDay, openingDay } from "../attendance/day"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 
 freshDatabase()
 const NINE = onTheDay("09:00")

@@ -3,21 +3,27 @@ import { othersWithEntries, recordOf, recordsFor } from "@/lib/deputies/deputy-r
 import { waitingDeputies } from "@/lib/deputies/deputy-record/queries/waiting"
 import { addEntriesAsk, recordView, reportEntryAsk } from "@/lib/deputies/deputy-record/schema/asks"
 import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputies/deputy-record/store/corrections"
-import { addEntries, changeEntry, confirmEntry, deleteEntry, returnEntry } from "@/lib/deputies/deputy-record/store/entries"
+import {
+  addEntries,
+  changeEntry,
+  confirmEntry,
+  deleteEntry,
+  returnEntry,
+} from "@/lib/deputies/deputy-record/store/entries"
 import { askCorrection, reportEntry, takeBack } from "@/lib/deputies/deputy-record/store/own"
 import { savePoints } from "@/lib/deputies/deputy-record/store/points"
+import { enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
-import { db, inTransaction } from "@/lib/platform/db"
-import { changeMeetingState } from "@/lib/workflows/proceedings/store"
-import { enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
 import { createVisitAsk, stopAsk } from "@/lib/logistics/visits/schema/asks"
 import { addVisitPeople } from "@/lib/logistics/visits/store/people"
 import { saveStop } from "@/lib/logistics/visits/store/programme"
 import { createVisit } from "@/lib/logistics/visits/store/visit"
-import { freshDatabase } from "@/tests/support/database"
+import { db, inTransaction } from "@/lib/platform/db"
+import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { DEPUTIES, type OpeningDay, onTheDay, openingDay } from "@/tests/store/day/attendance/day"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 const JUNE = new Date("2027-06-01T02:00:00Z")

@@ -1,15 +1,15 @@
 import { expect, it } from "vitest"
-import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import type { Actor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
 import { pollingFor } from "@/lib/deputies/polls/queries/page"
 import { savePollAsk } from "@/lib/deputies/polls/schema/asks"
 import { announcePoll, issuePollBallots, typePollSheet } from "@/lib/deputies/polls/store/count"
 import { annulPoll, approvePoll, deletePoll, followPoll, savePoll } from "@/lib/deputies/polls/store/poll"
 import { followProjects } from "@/lib/deputies/polls/store/projects"
-import { freshDatabase } from "@/tests/support/database"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { DEPUTIES, type OpeningDay, onTheDay, openingDay } from "@/tests/store/day/attendance/day"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 const NINE = onTheDay("09:00")

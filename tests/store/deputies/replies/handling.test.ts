@@ -1,8 +1,5 @@
 import { beforeAll, expect, test } from "vitest"
 import { saveUnit } from "@/lib/core/directory/store/units"
-import type { UserActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
-import { newId } from "@/lib/platform/new-id"
 import { previewLedger } from "@/lib/deputies/replies/queries/import"
 import { ownHandlings, unitHandling } from "@/lib/deputies/replies/queries/own"
 import { handlingPage, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
@@ -18,10 +15,13 @@ import { carryPromise, reportOnPromise } from "@/lib/deputies/replies/store/prom
 import { removeRating } from "@/lib/deputies/replies/store/ratings"
 import { removeReply } from "@/lib/deputies/replies/store/replies"
 import { askOfDesk, decideRequest, removeRequest } from "@/lib/deputies/replies/store/requests"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { deputy, followUpOf, handed, on, partOf, rated, reply, unitLink } from "./office"
 
 freshDatabase()

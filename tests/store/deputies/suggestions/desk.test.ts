@@ -4,21 +4,27 @@ import path from "node:path"
 import { expect, it } from "vitest"
 import { loadBackup } from "@/lib/cli/backup-load"
 import { writeBackup } from "@/lib/cli/backup-write"
-import { closeDb, db } from "@/lib/platform/db"
-import { newId } from "@/lib/platform/new-id"
 import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
 import { unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import { waiting } from "@/lib/deputies/suggestions/queries/waiting"
 import { textMark } from "@/lib/deputies/suggestions/rules/text"
 import { deskItemAsk, deskView, handOverAsk, planAsk } from "@/lib/deputies/suggestions/schema/asks"
-import { acceptItems, checkAgain, mergeItems, renumberItem, sendBackItems } from "@/lib/deputies/suggestions/store/check"
+import {
+  acceptItems,
+  checkAgain,
+  mergeItems,
+  renumberItem,
+  sendBackItems,
+} from "@/lib/deputies/suggestions/store/check"
 import { handOver, planUnits, takeBackHandOver } from "@/lib/deputies/suggestions/store/hand-over"
 import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
 import { deleteItems, saveAtDesk } from "@/lib/deputies/suggestions/store/staff-entry"
+import { closeDb, db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { makeDatabase } from "@/tests/support/clone"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { draftOf, EARLY, handedIn, itemOf, LATE, sessionWithIntake, step, TEXT } from "./session"
 
 freshDatabase()

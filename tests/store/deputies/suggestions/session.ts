@@ -1,6 +1,3 @@
-import type { UserActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
-import { newId } from "@/lib/platform/new-id"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { textMark } from "@/lib/deputies/suggestions/rules/text"
 import { intakeAsk, type LinkedAuthor, type OwnStep, ownDraftAsk } from "@/lib/deputies/suggestions/schema/asks"
@@ -8,9 +5,12 @@ import type { Item } from "@/lib/deputies/suggestions/schema/item"
 import { saveIntake } from "@/lib/deputies/suggestions/store/intakes"
 import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
 import { takeOwnStep } from "@/lib/deputies/suggestions/store/own-steps"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { newId } from "@/lib/platform/new-id"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { manyDeputies } from "@/tests/support/large-event"
 import { makeUser } from "@/tests/support/users"
-import { accepted } from "@/tests/store/workflows/publishing/flow"
 
 /** Noon of the session's second day in Shanghai, and a day before. */
 export const DEADLINE = new Date("2027-01-14T04:00:00Z")

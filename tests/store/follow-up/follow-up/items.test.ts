@@ -18,14 +18,14 @@ import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
 import { printFollowUpList, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
 import { circularBody } from "@/lib/follow-up/follow-up/templates/letters"
-import { enterHolidayNotice } from "@/lib/workflows/holidays/store"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { enterHolidayNotice } from "@/lib/workflows/holidays/store"
+import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 
 freshDatabase()
 

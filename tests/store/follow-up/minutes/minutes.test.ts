@@ -1,8 +1,5 @@
 import mammoth from "mammoth"
 import { beforeAll, expect, test } from "vitest"
-import type { UserActor } from "@/lib/kernel/actor"
-import { fingerprint } from "@/lib/kernel/fingerprint"
-import { lettersFor } from "@/lib/session/letters/queries"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { ownBulletins } from "@/lib/follow-up/minutes/queries/bulletins"
 import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
@@ -20,12 +17,15 @@ import { issueMinutes, signMinutes, stepMinutes } from "@/lib/follow-up/minutes/
 import { editHead, editOutline } from "@/lib/follow-up/minutes/store/outline"
 import { startMinutes } from "@/lib/follow-up/minutes/store/start"
 import { restoreVersion, syncMinutes } from "@/lib/follow-up/minutes/store/text"
+import type { UserActor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { db } from "@/lib/platform/db"
+import { lettersFor } from "@/lib/session/letters/queries"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { textOf } from "@/tests/support/pdf-text"
-import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 
 freshDatabase()
 filesAgree()

@@ -1,27 +1,33 @@
 import { expect, test } from "vitest"
+import { sheetWithGround } from "@/lib/day/run-sheet/queries/sheets"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { timeOf } from "@/lib/kernel/zoned"
 import { busesFor, pickUpRequests } from "@/lib/logistics/buses/queries/desk"
 import { proposeRiders } from "@/lib/logistics/buses/rules/propose"
 import { saveArrivalAsk, saveBusAsk, saveRunsAsk } from "@/lib/logistics/buses/schema/asks"
-import { delayArrival, removeArrival, saveArrival, sendPickUps, takeReceipts } from "@/lib/logistics/buses/store/arrivals"
+import {
+  delayArrival,
+  removeArrival,
+  saveArrival,
+  sendPickUps,
+  takeReceipts,
+} from "@/lib/logistics/buses/store/arrivals"
 import { markBoarding } from "@/lib/logistics/buses/store/boarding"
 import { removeBus, saveBus, saveRuns } from "@/lib/logistics/buses/store/buses"
 import { coverage } from "@/lib/logistics/buses/store/coverage"
 import { followMeetings, followPeople } from "@/lib/logistics/buses/store/jobs"
 import { leaderView } from "@/lib/logistics/buses/store/leader"
 import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { timeOf } from "@/lib/kernel/zoned"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
-import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
-import { sheetWithGround } from "@/lib/day/run-sheet/queries/sheets"
-import { freshDatabase } from "@/tests/support/database"
-import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
+import { expectFileAgrees } from "@/tests/support/file-agrees"
 
 freshDatabase()
 const now = later(1)

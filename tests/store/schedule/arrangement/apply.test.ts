@@ -1,14 +1,14 @@
 import { expect, test } from "vitest"
+import { createMeeting } from "@/lib/core/meetings/store/create"
+import { moveMeeting } from "@/lib/core/meetings/store/move"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { arrangementDesk } from "@/lib/schedule/arrangement/queries/desk"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
-import type { UserActor } from "@/lib/kernel/actor"
-import { createMeeting } from "@/lib/core/meetings/store/create"
-import { moveMeeting } from "@/lib/core/meetings/store/move"
-import { db } from "@/lib/platform/db"
+import { ask, event, ledger, minutesAt, organiser, room } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { ask, event, ledger, minutesAt, organiser, room } from "@/tests/store/core/meetings/stage"
 
 freshDatabase()
 

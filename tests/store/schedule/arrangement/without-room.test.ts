@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
-import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { createMeeting } from "@/lib/core/meetings/store/create"
-import { freshDatabase } from "@/tests/support/database"
+import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
+import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { ask, event, ledger, minutesAt, room } from "@/tests/store/core/meetings/stage"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

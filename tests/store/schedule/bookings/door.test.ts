@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { doorView } from "@/lib/schedule/bookings/queries/door"
-import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
+import { doorView } from "@/lib/schedule/bookings/queries/door"
+import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
 import { event, ask as meetingAsk } from "@/tests/store/core/meetings/stage"
+import { freshDatabase } from "@/tests/support/database"
 import { book, done, drift, ledger, minutesAt, room, user } from "./stage"
 
 freshDatabase()

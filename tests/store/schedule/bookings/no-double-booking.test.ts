@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { createBooking } from "@/lib/schedule/bookings/store/create"
-import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
+import { updateBooking } from "@/lib/schedule/bookings/store/update"
+import { span, stepsOf } from "@/tests/store/core/holds/steps"
 import { freshDatabase } from "@/tests/support/database"
 import { deadlocks } from "@/tests/support/locks"
 import { randomOf } from "@/tests/support/random"
-import { span, stepsOf } from "@/tests/store/core/holds/steps"
 import { book, booking, drift, event, NOW, person, room, user } from "./stage"
 
 freshDatabase()

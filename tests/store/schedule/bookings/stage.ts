@@ -1,10 +1,10 @@
-import type { CreateBooking } from "@/lib/schedule/bookings/schema"
-import { createBookingAsk } from "@/lib/schedule/bookings/schema"
-import { createBooking } from "@/lib/schedule/bookings/store/create"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
+import type { CreateBooking } from "@/lib/schedule/bookings/schema"
+import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { makeUser } from "@/tests/support/users"
 
 export { deputy, event, ledger, minutesAt, room } from "@/tests/store/core/meetings/stage"

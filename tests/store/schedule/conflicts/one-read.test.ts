@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 import { readsOf, statementsOf } from "@/tests/support/statements"
-import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
 
 freshDatabase()
 

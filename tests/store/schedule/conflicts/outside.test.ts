@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
-import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
-import { fromMinutes } from "@/lib/kernel/interval"
 import { createMeeting } from "@/lib/core/meetings/store/create"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { isExclusionViolation } from "@/lib/platform/db-errors"
-import { freshDatabase } from "@/tests/support/database"
+import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
+import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
 import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
 import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { copyMeeting } from "@/lib/core/meetings/store/copy"
@@ -7,8 +6,9 @@ import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { ask, deputy, event, ledger, minutesAt, room } from "@/tests/store/core/meetings/stage"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

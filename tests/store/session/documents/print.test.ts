@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import type { z } from "zod"
-import { printDesk } from "@/lib/session/documents/queries/desk"
-import { DOCUMENT_KINDS, documentAsk } from "@/lib/session/documents/schema"
-import { type PrintedFile, printDocument } from "@/lib/session/documents/store/print"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { readTables } from "@/lib/platform/xlsx"
-import { freshDatabase } from "@/tests/support/database"
+import { printDesk } from "@/lib/session/documents/queries/desk"
+import { DOCUMENT_KINDS, documentAsk } from "@/lib/session/documents/schema"
+import { type PrintedFile, printDocument } from "@/lib/session/documents/store/print"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

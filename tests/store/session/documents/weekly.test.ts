@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
-import { createBooking } from "@/lib/schedule/bookings/store/create"
-import { weeklyItems } from "@/lib/session/documents/queries/weekly"
-import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
-import { weeklyFile } from "@/lib/session/documents/store/weekly"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { readTables } from "@/lib/platform/xlsx"
-import { freshDatabase } from "@/tests/support/database"
-import { book, booking, event, minutesAt, NOW, room, user } from "@/tests/store/schedule/bookings/stage"
+import { createBooking } from "@/lib/schedule/bookings/store/create"
+import { weeklyItems } from "@/lib/session/documents/queries/weekly"
+import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { weeklyFile } from "@/lib/session/documents/store/weekly"
 import { ask } from "@/tests/store/core/meetings/stage"
+import { book, booking, event, minutesAt, NOW, room, user } from "@/tests/store/schedule/bookings/stage"
 import { published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 const words = wordsFor("zh-CN", "bookings")

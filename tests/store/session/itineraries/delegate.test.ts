@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { acknowledgeVersion, delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
-import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
-import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
 import { inboxOf, noticeOf } from "@/lib/core/notices/queries/inbox"
 import { markPublishedRead, markRead } from "@/lib/core/notices/store/read"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
+import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
+import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
 import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

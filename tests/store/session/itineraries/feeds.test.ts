@@ -2,13 +2,13 @@ import { afterAll, describe, expect, it, vi } from "vitest"
 import { GET } from "@/app/feeds/[token]/calendar.ics/route"
 import type { FeedSubject } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
-import type { Actor } from "@/lib/kernel/actor"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { previewAny } from "@/lib/core/meetings/store/import-any"
+import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
 import { NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 // Files share their modules: what is replaced here must be loaded anew, before and after.
 vi.hoisted(() => vi.resetModules())

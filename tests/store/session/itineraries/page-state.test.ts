@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
-import { ownPageState } from "@/lib/workflows/personal-page/queries"
 import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
-import { publishUnchecked } from "@/tests/support/large-event"
+import { ownPageState } from "@/lib/workflows/personal-page/queries"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
+import { publishUnchecked } from "@/tests/support/large-event"
 
 freshDatabase()
 

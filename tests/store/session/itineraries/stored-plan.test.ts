@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
+import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/itineraries"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { db } from "@/lib/platform/db"
-import { freshDatabase } from "@/tests/support/database"
 import { published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

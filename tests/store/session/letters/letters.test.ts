@@ -1,19 +1,18 @@
 import { beforeEach, expect, it } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { toMinutes } from "@/lib/kernel/interval"
+import { db } from "@/lib/platform/db"
 import { ownLetter } from "@/lib/session/letters/queries"
 import type { LetterKind } from "@/lib/session/letters/schema"
 import { editLetterAsk } from "@/lib/session/letters/schema"
 import { letterFile } from "@/lib/session/letters/store/files"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
-import { db } from "@/lib/platform/db"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { letterAsShown, signedLetter } from "@/tests/store/core/notices/signed-letter"
+import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
+import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { textOf } from "@/tests/support/pdf-text"
-import { letterAsShown, signedLetter } from "@/tests/store/core/notices/signed-letter"
-import { NOW, published } from "@/tests/store/workflows/publishing/flow"
-import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 
 freshDatabase({ forEachTest: true })
 filesAgree()

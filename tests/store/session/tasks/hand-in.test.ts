@@ -3,8 +3,8 @@ import { POST } from "@/app/p/[link]/tasks/route"
 import { db } from "@/lib/platform/db"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { finishTask } from "@/lib/session/tasks/store/work"
-import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
 import { plenaryWithStaff } from "./stage"
 
 freshDatabase()

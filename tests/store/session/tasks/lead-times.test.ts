@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
-import { db } from "@/lib/platform/db"
 import { pastedFile } from "@/lib/kernel/sheets/list-files"
+import { db } from "@/lib/platform/db"
 import { updateTaskAsk } from "@/lib/session/tasks/schema"
 import { applyKeyTasks, deleteTask, updateTask } from "@/lib/session/tasks/store/plan"
 import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask, reopenTask } from "@/lib/session/tasks/store/work"
 import { turnStep } from "@/lib/workflows/undo/store/turn"
-import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
 import { plenaryWithStaff } from "./stage"
 
 freshDatabase()

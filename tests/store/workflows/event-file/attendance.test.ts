@@ -1,12 +1,12 @@
 import { expect, it } from "vitest"
 import { attendanceOf } from "@/lib/day/absence-rules/queries/records"
-import { exportEvent } from "@/lib/workflows/event-file/store/export"
-import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { exportEvent } from "@/lib/workflows/event-file/store/export"
+import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
-import { freshDatabase } from "@/tests/support/database"
 import { onTheDay, openingDay } from "@/tests/store/day/attendance/day"
+import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "../publishing/flow"
 
 freshDatabase()

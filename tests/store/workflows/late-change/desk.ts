@@ -1,9 +1,9 @@
 import { textIn } from "@/lib/kernel/worded"
+import { db } from "@/lib/platform/db"
 import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
 import { type ChangeAsk, type ConfirmChange, changeAsk } from "@/lib/workflows/late-change/schema"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { db } from "@/lib/platform/db"
 import { NOW, published } from "../publishing/flow"
 import { smallSession } from "../publishing/session"
 

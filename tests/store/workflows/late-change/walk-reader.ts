@@ -1,10 +1,11 @@
 // Reads an event as its people would, for the walk. It imports nothing of the late change, and nothing that a noun answers with.
+
+import { db } from "@/lib/platform/db"
 import { documentAsk } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { eventFeed } from "@/lib/session/itineraries/queries/feeds/event"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
-import { db } from "@/lib/platform/db"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { accepted } from "../publishing/flow"
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
+import { db } from "@/lib/platform/db"
 import { meetingListFor } from "@/lib/workflows/meeting-page/queries/list"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
-import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { NOW, published } from "../publishing/flow"

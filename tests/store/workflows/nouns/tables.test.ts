@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from "vitest"
 import { rowsSearched } from "@/lib/kernel/tables/selection"
 import type { Tables } from "@/lib/kernel/tables/table"
+import { db } from "@/lib/platform/db"
 import { PERSONAL_COPIES } from "@/lib/workflows/nouns/answers/personal-copy"
 import { NOUNS } from "@/lib/workflows/nouns/list"
 import { TABLES } from "@/lib/workflows/nouns/tables"
-import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
 
 // The declarations in lib/<noun>/tables.ts against the catalogue of the database. Each test lists what has to be written.

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
-import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
+import { votePaperAsk } from "@/lib/day/votes/schema/paper"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
 import { taskPaperAsk } from "@/lib/session/tasks/schema"
-import { votePaperAsk } from "@/lib/day/votes/schema/paper"
 import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-world"
 import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
@@ -58,7 +58,8 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "GET /s/[token]/[eventId]": "it only leads elsewhere",
   "GET /p/[link]/look": "it only leads elsewhere",
   "GET /api/auth/[...nextauth]": "the library of signing in",
-  "GET /meetings/[meetingId]/papers": "only of a small meeting; its readers are tried in tests/store/workflows/small-meetings",
+  "GET /meetings/[meetingId]/papers":
+    "only of a small meeting; its readers are tried in tests/store/workflows/small-meetings",
   "app/(office)/meetings/[meetingId]/edit/page.tsx": "only of a small meeting, and only for those who run it",
   "GET /help/[page]/picture": "a file of the manual",
   "GET /cars/slips": "trips belong to no event; tried in tests/store/cars/car-accounts",
@@ -74,7 +75,8 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "GET /screen/[token]/seats.json": "published seats alone; tried in tests/store/integration/screens",
   "GET /screen/[token]/card": "a picture of one of those seats",
   "GET /year/paper": "a plan belongs to no event; tried in tests/store/workflows/year",
-  "GET /api/events/[eventId]/documents/archive": "only for those who run the event; tried in tests/store/workflows/archive",
+  "GET /api/events/[eventId]/documents/archive":
+    "only for those who run the event; tried in tests/store/workflows/archive",
   "GET /p/[link]/replies": "replies belong to no event; tried in tests/store/deputies/replies",
   "GET /s/[token]/replies": "replies belong to no event; tried in tests/store/deputies/replies",
   "GET /s/[token]/handling": "replies belong to no event; tried in tests/store/deputies/replies",
@@ -83,7 +85,8 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
     "replies belong to no event; tried in tests/store/deputies/replies",
   "GET /metrics": "figures of the server",
   "GET /check-in": "an empty page; what a door fetches is tried in tests/store/day/attendance",
-  "app/(office)/rooms/bookings/[bookingId]/page.tsx": "a booking belongs to no event; tried in tests/store/schedule/bookings",
+  "app/(office)/rooms/bookings/[bookingId]/page.tsx":
+    "a booking belongs to no event; tried in tests/store/schedule/bookings",
   "GET /api/events/[eventId]/documents/[kind]/picture": "a picture of the first page of documents/[kind]",
   "GET /api/events/[eventId]/documents/stale": "the papers of documents/[kind] once more",
   "GET /p/[link]/n/[recipientId]/files/[file]": "the paper of documents/letter, for its own recipient",

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest"
-import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { db } from "@/lib/platform/db"
+import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"

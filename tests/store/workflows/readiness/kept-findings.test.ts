@@ -4,12 +4,12 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { updateParticipant } from "@/lib/core/people/store/edit"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { assignOwner } from "@/lib/session/tasks/store/plan"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { EVE, sessionOnDuty } from "@/tests/store/day/run-sheet/session"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "../publishing/flow"
 import type { SmallSession } from "../publishing/session"
-import { EVE, sessionOnDuty } from "@/tests/store/day/run-sheet/session"
 
 freshDatabase({ forEachTest: true })
 beforeEach(() => {

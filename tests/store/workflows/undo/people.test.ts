@@ -1,17 +1,17 @@
 import { beforeEach, expect, it } from "vitest"
-import type { UserActor } from "@/lib/kernel/actor"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { type ParticipantPatch, participantInput } from "@/lib/core/people/schema"
 import { FIELD_NAMES, fieldOf } from "@/lib/core/people/schema/fields"
 import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { turnStep } from "@/lib/workflows/undo/store/turn"
-import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
-import { freshDatabase } from "@/tests/support/database"
 import { deputy, event, organiser } from "@/tests/store/core/meetings/stage"
 import { code } from "@/tests/store/seating/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

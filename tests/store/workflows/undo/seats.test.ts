@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
+import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import type { UserActor } from "@/lib/kernel/actor"
 import { lateChangeFor } from "@/lib/seating/queries/change"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
@@ -11,9 +12,8 @@ import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
 import { turnStep } from "@/lib/workflows/undo/store/turn"
-import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
-import { freshDatabase } from "@/tests/support/database"
 import { code, type Session, session, user } from "@/tests/store/seating/session"
+import { freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 

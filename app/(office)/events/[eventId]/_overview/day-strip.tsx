@@ -2,10 +2,10 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { TitleText } from "@/components/ui/title-text"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
-import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { OverviewDay } from "@/lib/workflows/readiness/queries/overview"
 
 /** The days side by side. Meetings with conflicts are red and marked. */

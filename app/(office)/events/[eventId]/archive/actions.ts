@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { beginGathering, cancelGathering, withdrawArchive } from "@/lib/workflows/archive/store/archive"
 import { oneEventInput } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
+import { beginGathering, cancelGathering, withdrawArchive } from "@/lib/workflows/archive/store/archive"
 
 export const gatherArchiveAction = timedAction("archive.gather", oneEventInput, beginGathering, refresh)
 export const cancelGatheringAction = formAction("archive.cancel", oneEventInput, cancelGathering, refresh)

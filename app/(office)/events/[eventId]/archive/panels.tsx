@@ -3,11 +3,11 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
 import type { ArchiveDesk } from "@/lib/workflows/archive/queries/desk"
 import { remarkOf } from "@/lib/workflows/archive/rules/catalogue"
 import { archiveNumber } from "@/lib/workflows/archive/rules/numbers"
-import type { Locale } from "@/lib/kernel/locale"
-import { wordsFor } from "@/lib/platform/messages"
 
 const ROW = "flex items-center justify-between gap-3 border-line-2 border-b px-4 py-2 last:border-b-0"
 

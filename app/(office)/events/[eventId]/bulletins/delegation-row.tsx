@@ -5,7 +5,6 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
-import { listed } from "@/lib/kernel/listed"
 import {
   type BulletinDesk,
   type Delegation,
@@ -14,6 +13,7 @@ import {
 } from "@/lib/follow-up/minutes/queries/bulletins"
 import { type BulletinState, LONGEST_NOTE } from "@/lib/follow-up/minutes/schema/bulletin"
 import { MINUTES_LIMITS } from "@/lib/follow-up/minutes/schema/text"
+import { listed } from "@/lib/kernel/listed"
 import { answerBulletinAction, appointRecorderAction, writeBulletinAction } from "./actions"
 
 const TONES: Readonly<Record<BulletinState, Tone>> = {

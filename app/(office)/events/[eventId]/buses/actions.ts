@@ -13,7 +13,13 @@ import {
   sendPickUpsAsk,
   takeReceiptsAsk,
 } from "@/lib/logistics/buses/schema/asks"
-import { delayArrival, removeArrival, saveArrival, sendPickUps, takeReceipts } from "@/lib/logistics/buses/store/arrivals"
+import {
+  delayArrival,
+  removeArrival,
+  saveArrival,
+  sendPickUps,
+  takeReceipts,
+} from "@/lib/logistics/buses/store/arrivals"
 import { removeBus, removeRuns, saveBus, saveRuns } from "@/lib/logistics/buses/store/buses"
 import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
 import { timedAction } from "@/lib/platform/action"

@@ -1,13 +1,13 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { formAction } from "@/lib/platform/action"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { versionAsk } from "@/lib/session/itineraries/schema"
 import { checkAfterAsk, confirmChangeAsk, undoChangeAsk } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
-import { formAction } from "@/lib/platform/action"
-import { clock } from "@/lib/platform/clock"
-import { currentLocale } from "@/lib/platform/i18n"
 import { checkAfterwards } from "@/lib/workflows/publishing/store/check-after"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 

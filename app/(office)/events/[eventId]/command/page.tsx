@@ -1,10 +1,10 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { commandNews } from "@/lib/workflows/command-board/queries/board"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { pick } from "@/lib/kernel/pick"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { commandNews } from "@/lib/workflows/command-board/queries/board"
 import { CommandBoard } from "./_components/command-board"
 export async function generateMetadata() {
   return { title: (await getTranslations("commandBoard"))("title") }

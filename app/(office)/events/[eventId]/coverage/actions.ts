@@ -1,9 +1,9 @@
 "use server"
 import { refresh } from "next/cache"
-import { fillAsk } from "@/lib/workflows/coverage/schema"
-import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
 import { oneEventInput } from "@/lib/core/events/schema"
 import { timedAction } from "@/lib/platform/action"
+import { fillAsk } from "@/lib/workflows/coverage/schema"
+import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
 
 export const fillHolesAction = timedAction("coverage.fill", fillAsk, fillHoles, refresh)
 export const releaseLeftBehindAction = timedAction("coverage.release", oneEventInput, releaseLeftBehind, refresh)

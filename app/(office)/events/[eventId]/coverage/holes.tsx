@@ -9,8 +9,8 @@ import { Link } from "@/components/ui/link"
 import { saveFile } from "@/components/ui/save-file"
 import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
-import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
 import { yuanText } from "@/lib/kernel/money"
+import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
 import { fillHolesAction } from "./actions"
 
 type Hole = NonNullable<CoverageDesk["chosen"]>["holes"][number]

@@ -2,11 +2,11 @@ import { Fragment, type ReactNode } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
+import type { Cover } from "@/lib/core/contracts/coverage"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
 import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
 import type { CoverageView } from "@/lib/workflows/coverage/schema"
-import type { Locale } from "@/lib/kernel/locale"
-import type { Cover } from "@/lib/core/contracts/coverage"
-import { wordsFor } from "@/lib/platform/messages"
 
 const LOOKS: Readonly<Record<Cover, readonly [mark: string, classes: string]>> = {
   has: ["✓", "text-pine"],

@@ -1,6 +1,5 @@
 "use server"
 import { refresh } from "next/cache"
-import type { PrintMoment } from "@/lib/session/documents/store/report"
 import {
   incidentEntryAsk,
   planNoteAsk,
@@ -13,6 +12,7 @@ import { addPlanNote, addUsualPlans, saveContingency } from "@/lib/day/incidents
 import type { Actor } from "@/lib/kernel/actor"
 import { timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
 
 /** For stores that write texts in the user's language. */
 const inOwnLanguage =

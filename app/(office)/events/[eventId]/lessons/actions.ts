@@ -1,12 +1,12 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/workflows/lessons/schema"
-import { carryLessons } from "@/lib/workflows/lessons/store/carry"
-import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/workflows/lessons/schema"
+import { carryLessons } from "@/lib/workflows/lessons/store/carry"
+import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 
 const moment = async () => ({ now: clock.now(), locale: await currentLocale() })
 

@@ -1,5 +1,5 @@
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
 
 export type PersonChoice = { readonly id: string; readonly name: string; readonly group: string }
 export type MaterialChoices = {

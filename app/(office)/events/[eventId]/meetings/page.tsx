@@ -7,10 +7,10 @@ import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import { meetingListFor } from "@/lib/workflows/meeting-page/queries/list"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { meetingListFor } from "@/lib/workflows/meeting-page/queries/list"
 
 export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("meetingPage.list"))("title") }

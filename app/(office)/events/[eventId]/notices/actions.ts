@@ -3,9 +3,6 @@
 import { refresh } from "next/cache"
 import { chooseChannelsAsk } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
-import { inviteEverybody } from "@/lib/session/invitations/store/send"
-import { draftLetterAsk, editLetterAsk, letterAsk, signLetterAsk } from "@/lib/session/letters/schema"
-import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/session/letters/store/letters"
 import {
   dryRunOf,
   enterAnswerAsk,
@@ -21,18 +18,28 @@ import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
+import { decideAsk } from "@/lib/core/presence/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { decideAsk } from "@/lib/core/presence/schema"
-import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
+import { inviteEverybody } from "@/lib/session/invitations/store/send"
+import { draftLetterAsk, editLetterAsk, letterAsk, signLetterAsk } from "@/lib/session/letters/schema"
+import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/session/letters/store/letters"
 import { templateAsk } from "@/lib/session/tasks/schema"
 import { previewUpload } from "@/lib/session/unit-receipts/queries/units"
-import { callAsk, endorseAsk, repliesAsk, repliesFileAsk, settleReplyAsk, unitAgentAsk } from "@/lib/session/unit-receipts/schema"
+import {
+  callAsk,
+  endorseAsk,
+  repliesAsk,
+  repliesFileAsk,
+  settleReplyAsk,
+  unitAgentAsk,
+} from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
+import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
 

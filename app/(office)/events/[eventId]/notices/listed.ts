@@ -1,13 +1,13 @@
 import type { Translator } from "next-intl"
 import type { ListedReceipt, ListedRequest } from "@/components/core/notices/types"
-import type { Locale } from "@/lib/kernel/locale"
-import { momentLabel } from "@/lib/kernel/zoned"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import { leaveWords } from "@/lib/core/notices/rules/leave-words"
 import { shownReach } from "@/lib/core/notices/rules/reach"
 import type { AskedBy } from "@/lib/core/presence/queries/asked"
 import type { LeaveMarks } from "@/lib/core/presence/queries/leave-rules"
 import { partOf } from "@/lib/core/presence/rules/scope"
+import type { Locale } from "@/lib/kernel/locale"
+import { momentLabel } from "@/lib/kernel/zoned"
 
 type Words = { t: Translator<"notices">; zone: string; locale: Locale }
 

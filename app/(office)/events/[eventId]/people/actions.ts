@@ -11,10 +11,10 @@ import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/p
 import { confirmImport } from "@/lib/core/people/store/import"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)

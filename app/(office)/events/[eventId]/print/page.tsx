@@ -9,13 +9,13 @@ import { StalePanel } from "@/components/session/documents/stale-panel"
 import { WholeEvent } from "@/components/session/documents/whole-event"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
-import { type PrintDesk, printDesk } from "@/lib/session/documents/queries/desk"
-import { documentAsk } from "@/lib/session/documents/schema"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { env } from "@/lib/platform/env"
+import { type PrintDesk, printDesk } from "@/lib/session/documents/queries/desk"
+import { documentAsk } from "@/lib/session/documents/schema"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("documents"))("desk.title") }

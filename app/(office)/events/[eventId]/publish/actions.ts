@@ -1,9 +1,9 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
+import { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"

@@ -1,14 +1,14 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { unwaiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
 import { timedAction } from "@/lib/platform/action"
+import { unwaiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import { confirmRostrum } from "@/lib/seating/store/confirm-rostrum"
 import { wordingAsk } from "@/lib/session/proofreading/schema"
 import { saveWording } from "@/lib/session/proofreading/store"
 import { closeGateAsk, confirmRostrumAsk, limitsAsk } from "@/lib/workflows/readiness/schema/asks"
 import { closeGate, saveLimits } from "@/lib/workflows/readiness/store/gates"
 import { mendFinding } from "@/lib/workflows/readiness/store/mend"
-import { confirmRostrum } from "@/lib/seating/store/confirm-rostrum"
 
 export const closeGateAction = timedAction("gate.close", closeGateAsk, closeGate, refresh)
 export const mendFindingAction = timedAction("finding.mend", unwaiveAsk, mendFinding, refresh)

@@ -1,9 +1,6 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
-import { accept } from "@/lib/kernel/outcome"
 import {
   cancelMeetingAsk,
   copyMeetingAsk,
@@ -21,8 +18,11 @@ import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { accept } from "@/lib/kernel/outcome"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
+import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
+import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 
 export const createMeetingAction = formAction("meeting.create", createMeetingAsk, changePlan(createMeeting), () =>
   refresh(),

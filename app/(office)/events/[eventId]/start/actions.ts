@@ -5,6 +5,7 @@ import { getTranslations } from "next-intl/server"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
+import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
   checkerAsk,
@@ -21,7 +22,6 @@ import { nameOwners } from "@/lib/workflows/start/store/owners"
 import { addStaff, createChecker, nameHeads } from "@/lib/workflows/start/store/people"
 import { seatMeetings } from "@/lib/workflows/start/store/seats"
 import { saveOrdinal } from "@/lib/workflows/start/store/session"
-import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 
 const preview = runAside("lib/workflows/start/queries/files", { previewHall })
 const place = runAside("lib/workflows/start/store/hall", { placeHall }, { writes: true })

@@ -2,11 +2,11 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { changeMeetingStateAction, stillOpenAction } from "@/app/(office)/events/[eventId]/meeting-state/actions"
 import { LiveView } from "@/components/day/run-sheet/live-view"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { requireActor } from "@/lib/platform/auth"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { mayCallSteps } from "@/lib/day/run-sheet/policy"
 import { liveNews } from "@/lib/day/run-sheet/queries/live"
+import { requireActor } from "@/lib/platform/auth"
 import { ownPlaceIn } from "@/lib/session/tasks/queries/staff"
 export async function generateMetadata() {
   return { title: (await getTranslations("live"))("title") }

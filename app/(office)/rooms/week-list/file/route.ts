@@ -1,6 +1,4 @@
 import { recordHandOut } from "@/lib/core/audit/store"
-import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
-import { weekAround, weeklyFile } from "@/lib/session/documents/store/weekly"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { disposition } from "@/lib/kernel/download-name"
 import { runAside } from "@/lib/platform/aside"
@@ -8,6 +6,8 @@ import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
+import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { weekAround, weeklyFile } from "@/lib/session/documents/store/weekly"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 
 const fileAside = runAside("lib/session/documents/store/weekly", { weeklyFile })

@@ -1,9 +1,9 @@
 import { getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { handlingsOfItem } from "@/lib/deputies/replies/queries/pages"
 import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
-import { handlingsOfItem } from "@/lib/deputies/replies/queries/pages"
 import { HandlingTable } from "./parts"
 
 /** On an item's page: where each of its units stands. Nothing before the hand-over. */

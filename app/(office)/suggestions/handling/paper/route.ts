@@ -1,8 +1,8 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { runAside } from "@/lib/platform/aside"
-import { route } from "@/lib/platform/route"
 import { letterAsk, yearPaperAsk } from "@/lib/deputies/replies/schema/asks"
 import { printReply, printYearPaper } from "@/lib/deputies/replies/store/papers"
+import { runAside } from "@/lib/platform/aside"
+import { route } from "@/lib/platform/route"
 
 const printYear = runAside("lib/deputies/replies/store/papers", { printYearPaper })
 

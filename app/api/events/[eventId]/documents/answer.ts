@@ -1,7 +1,5 @@
 import type { MessageKey } from "next-intl"
 import type { z } from "zod"
-import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
-import type { PrintMoment } from "@/lib/session/documents/store/report"
 import type { UserActor } from "@/lib/kernel/actor"
 import { disposition } from "@/lib/kernel/download-name"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
@@ -12,6 +10,8 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
+import type { PrintMoment } from "@/lib/session/documents/store/report"
 
 type Print = (actor: UserActor, when: { now: Date; locale: Locale }) => Promise<Outcome<PrintedFile, PrintRefusal>>
 

@@ -2,8 +2,8 @@ import { notFound } from "next/navigation"
 import { NextIntlClientProvider } from "next-intl"
 import { getMessages, getTranslations } from "next-intl/server"
 import { LiveView } from "@/components/day/run-sheet/live-view"
-import { pick } from "@/lib/kernel/pick"
 import { liveNews } from "@/lib/day/run-sheet/queries/live"
+import { pick } from "@/lib/kernel/pick"
 import { requireDelegate } from "../../who"
 export async function generateMetadata() {
   return { title: (await getTranslations("live"))("title") }

@@ -1,10 +1,10 @@
 import { FIELD, Hidden, LABEL, type LinkWords, LongText, type Typed } from "@/app/p/[link]/replies/link-parts"
 import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
 import { optionsFor } from "@/components/ui/field-group"
-import { newId } from "@/lib/platform/new-id"
 import { classesOf, classText } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
+import { newId } from "@/lib/platform/new-id"
 
 /** `typedFor` gives what was typed into the form of this key, if that was refused. The key is sent as `form`, its kind first. */
 export type UnitForms = { handling: Handling; words: LinkWords; typedFor: (key: string) => Typed | undefined }

@@ -1,12 +1,18 @@
 import { fenOf } from "@/lib/kernel/money"
+import {
+  type CellProblem,
+  type FieldChange,
+  hasErrors,
+  type PreviewRow,
+  type RowStatus,
+} from "@/lib/kernel/sheets/import"
+import type { SheetRecord } from "@/lib/kernel/sheets/records"
+import { isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayAfter, daysOf, realDay } from "@/lib/kernel/when/days"
 import { monthsAfter } from "@/lib/kernel/when/period"
 import { cellText } from "@/lib/kernel/when/plain"
 import { yesOrNo } from "@/lib/kernel/yes-no"
-import { type CellProblem, type FieldChange, hasErrors, type PreviewRow, type RowStatus } from "@/lib/kernel/sheets/import"
-import type { SheetRecord } from "@/lib/kernel/sheets/records"
-import { isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
-import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 
 const MONTH = /^(\d{4}) ?[年./-] ?(\d{1,2}) ?月?$/
 const NUMBER = /^(?:约 ?)?(\d{1,3}(?:,\d{3})+|\d+)(\.\d+)? ?(.*)$/

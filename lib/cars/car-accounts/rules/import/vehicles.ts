@@ -9,10 +9,10 @@ import {
   type VehicleKind,
   vehicleAsk,
 } from "@/lib/cars/cars/schema/fleet"
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { personPhone } from "@/lib/core/people/rules/phone"
 import type { FieldChange } from "@/lib/kernel/sheets/import"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { changesTo, type FileRow, given, type ListPlan, plainKey } from "./row"
 
 export type KnownPerson = Readonly<{ id: string; name: string; phone: string }>

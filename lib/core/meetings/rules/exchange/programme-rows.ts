@@ -1,6 +1,6 @@
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { enumerated } from "@/lib/kernel/listed"
 import type { PreviewRow, SheetInfo } from "@/lib/kernel/sheets/import"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { matchedRoomTitle } from "./match-rooms"
 import type { ProgrammePlan } from "./plan-programme"
 import type { Programme } from "./programme"

@@ -1,10 +1,10 @@
 import type { FileNote } from "@/lib/kernel/file-note"
+import type { Cell } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { nearestDay, openDays, realDay, weekdayOf } from "@/lib/kernel/when/days"
 import { plainWhen } from "@/lib/kernel/when/plain"
 import type { DayPart, Role } from "@/lib/kernel/when/tokens"
 import type { Written } from "@/lib/kernel/when/written"
-import type { Cell } from "@/lib/kernel/sheets/sheet"
-import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 
 /** What is known from outside the file: the days of the event, or the year somebody gave, and today. */
 export type GivenDays = { startsOn: string | null; endsOn: string | null; year?: number | null; today?: string | null }

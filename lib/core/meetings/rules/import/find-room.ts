@@ -1,8 +1,8 @@
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer, Recent } from "@/lib/kernel/recent"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import type { RoomDto } from "@/lib/core/venues/schema"
 
 export type RoomFound = { roomId: string } | { roomId: null; nearest: string[] }
 

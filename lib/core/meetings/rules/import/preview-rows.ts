@@ -1,8 +1,15 @@
-import { groupedBy } from "@/lib/kernel/grouped"
-import { clauses, enumerated } from "@/lib/kernel/listed"
-import { type CellProblem, hasErrors, type PreviewRow, type ReadRow, type RowStatus, rowKey } from "@/lib/kernel/sheets/import"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { clauses, enumerated } from "@/lib/kernel/listed"
+import {
+  type CellProblem,
+  hasErrors,
+  type PreviewRow,
+  type ReadRow,
+  type RowStatus,
+  rowKey,
+} from "@/lib/kernel/sheets/import"
 import type { ScheduleImport } from "./plan-import"
 import type { ScheduleEntry, ScheduleRead } from "./schema"
 

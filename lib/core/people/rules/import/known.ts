@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type Candidate, type FieldChange, rowKey } from "@/lib/kernel/sheets/import"
 import type { PersonValues } from "../../schema"
 import { maskedPhone } from "../masked-phone"

@@ -1,8 +1,8 @@
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { phrases } from "@/lib/kernel/listed"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
-import { wordsOf } from "@/lib/kernel/words"
-import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
+import { wordsOf } from "@/lib/kernel/words"
 import { headingOf } from "./headings"
 import { kindOfWord, NUMBERING, type WordKind, wordsInside } from "./words"
 

@@ -1,6 +1,6 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { isChain } from "@/lib/kernel/words"
 import { isRemark } from "@/lib/kernel/sheets/records"
+import { isChain } from "@/lib/kernel/words"
 import { below, headingOf, type ListHeading } from "./headings"
 import { FIELD_LABEL, isNameLike, labelCells, peopleIn, type Word, wordsIn } from "./line"
 import type { PersonRecord, SheetPeople } from "./sheet-people"

@@ -1,10 +1,10 @@
-import { singleGaps } from "@/lib/kernel/gaps"
-import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
-import { wordsOf } from "@/lib/kernel/words"
 import { isCompoundSurname } from "@/lib/core/names/rules/common-surnames"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { singleGaps } from "@/lib/kernel/gaps"
+import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { isBlank, textOf } from "@/lib/kernel/sheets/sheet"
+import { wordsOf } from "@/lib/kernel/words"
 import type { PersonRecord } from "./sheet-people"
 import { kindOfWord } from "./words"
 

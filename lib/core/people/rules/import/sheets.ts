@@ -1,7 +1,7 @@
-import { isChain, wordsOf } from "@/lib/kernel/words"
 import { HEAD_ROWS, headOf, type SheetChoice, type SheetInfo } from "@/lib/kernel/sheets/import"
 import { columnsRead, isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, detectTable, isBlank, mapColumns, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isChain, wordsOf } from "@/lib/kernel/words"
 import type { Category } from "../../schema"
 import { columnsByContent } from "./by-content"
 import { categoryIn } from "./category"

@@ -1,7 +1,7 @@
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { POST, saysAway } from "@/lib/core/names/rules/behind"
 import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 
 /**
  * What a word of a list is, by its look alone. `name` begins with a usual surname; `perhaps` is as long as a name and nothing

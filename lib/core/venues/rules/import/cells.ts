@@ -1,7 +1,7 @@
 import { singleGaps } from "@/lib/kernel/gaps"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
-import { minutesIn } from "@/lib/kernel/when/length"
 import { type Cell, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
+import { minutesIn } from "@/lib/kernel/when/length"
 
 /** The text of a cell with half-width characters and single spaces. */
 export const tidy = (cell: Cell | undefined): string =>

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type Cell, cellName, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { FileRecord } from "../../schema/record"
 import type { GridColumns, GridMeeting } from "./grid-columns"
 import { type Legend, markOf } from "./marks"

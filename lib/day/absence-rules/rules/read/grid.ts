@@ -1,5 +1,5 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, cellName, isBlank, mapColumns, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"

@@ -1,7 +1,7 @@
 import { numberOf } from "@/lib/kernel/chinese-number"
-import { daysOf } from "@/lib/kernel/when/days"
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { daysOf } from "@/lib/kernel/when/days"
 import type { Assumption, Occasion } from "../../schema/record"
 import { namesOtherBody, occasionNamed } from "../meeting-names"
 

@@ -1,5 +1,5 @@
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { RecordStanding } from "../../schema/record"
 
 /** What a cell says of somebody's attendance. `approved` is undefined when it does not say. */

@@ -1,5 +1,5 @@
-import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import { normaliseName, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import { type Cell, type FieldSpec, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { PersonTraits } from "../../schema/record"
 

@@ -1,6 +1,6 @@
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { withoutInvisible } from "@/lib/core/names/rules/characters"
 import { type Cell, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type Rating, REPLY_CLASSES, type ReplyClass } from "../../schema/kinds"
 
 /** The text of a cell in one line; "" for 无 and a dash. */

@@ -1,6 +1,6 @@
-import { type DayAsk, dayAfter, daysOf, openDays, type WrittenDay } from "@/lib/kernel/when/days"
 import type { Cell } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { type DayAsk, dayAfter, daysOf, openDays, type WrittenDay } from "@/lib/kernel/when/days"
 import { cellText } from "./cells"
 
 /** `assumed`: a day was written without its year. */

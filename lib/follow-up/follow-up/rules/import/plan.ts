@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { CellProblem, PreviewRow, SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
 import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
 import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheets/records"

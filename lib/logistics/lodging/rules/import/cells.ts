@@ -1,8 +1,8 @@
 import { numberOf } from "@/lib/kernel/chinese-number"
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { CellProblem, SheetInfo } from "@/lib/kernel/sheets/import"
 import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheets/records"
 import { type FieldSpec, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "../../schema"
 import { floorOf, roomNumberOf } from "../labels"
 

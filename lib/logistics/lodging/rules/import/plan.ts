@@ -1,6 +1,6 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type FieldChange, hasErrors, type PreviewRow, type RowStatus, rowKey } from "@/lib/kernel/sheets/import"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import { type EnteredNeed, type Lodging, MOST_BEDS, type Nights } from "../../schema"

@@ -1,7 +1,7 @@
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { CONFLICT_CHECKS } from "@/lib/schedule/conflicts/rules/severity"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { ProposedMove } from "../../schema/wishes"
 import { planAfter } from "../from-plan/back"
 import type { FewestAsk } from "./ask"

@@ -1,6 +1,6 @@
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Asked } from "../from-plan/asked"
 import { LOSS } from "../from-plan/candidates"
 import { type Fewest, rearrange } from "./rearrange"

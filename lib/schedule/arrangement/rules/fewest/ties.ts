@@ -1,6 +1,6 @@
+import { isSubset } from "@/lib/core/meetings/rules/holds"
 import type { OrderPair } from "@/lib/schedule/conflicts/rules/order/order-pairs"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
-import { isSubset } from "@/lib/core/meetings/rules/holds"
 import { tooLate } from "./clash"
 import type { Piece, Tie } from "./pieces"
 

@@ -1,6 +1,6 @@
-import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
+import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import type { ArrangeWishes } from "../../schema/wishes"
 import { freeToMove, hitBy, inConflict, type Loss, planWithout } from "./candidates"
 

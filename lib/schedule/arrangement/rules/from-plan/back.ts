@@ -1,7 +1,7 @@
-import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { hasTime } from "@/lib/core/meetings/rules/timed"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { Assignment } from "../../schema"
 import type { PlanProblem, ProposedMove } from "../../schema/wishes"
 

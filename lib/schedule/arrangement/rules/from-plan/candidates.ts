@@ -1,9 +1,9 @@
-import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
-import { overlaps } from "@/lib/kernel/interval"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { overlaps } from "@/lib/kernel/interval"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
+import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 
 /** Meals and registration are fixed points for other meetings, so they move only if selected. */
 const hangsOthers = ({ kind }: MeetingPlan): boolean => kindRules(kind).meal !== "takesTime"

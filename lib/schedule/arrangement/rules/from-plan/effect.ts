@@ -1,8 +1,8 @@
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { idsOf, prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { ProposedMove } from "../../schema/wishes"
 import { planAfter } from "./back"
 

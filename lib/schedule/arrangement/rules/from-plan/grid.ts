@@ -1,7 +1,7 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Grain } from "../../schema"
 import type { PlanGrid } from "../../schema/wishes"
 

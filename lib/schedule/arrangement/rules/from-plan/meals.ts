@@ -1,7 +1,7 @@
+import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { dayNumber } from "@/lib/schedule/conflicts/rules/clock-days"
 import { BUSY, MEAL, type MealRole, mealRole, mealsOn } from "@/lib/schedule/conflicts/rules/meals/windows"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { type Interval, overlaps } from "@/lib/kernel/interval"
 import type { PlanGrid } from "../../schema/wishes"
 
 const STEP = 15

@@ -1,8 +1,8 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { overlaps } from "@/lib/kernel/interval"
 import { hasTime } from "@/lib/core/meetings/rules/timed"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { overlaps } from "@/lib/kernel/interval"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 
 /** Pairs that may share people or a room: one inside the other, or two that do not move and are in conflict already. */
 export function relatedPairs(plan: ConflictPlan, meetings: readonly MeetingPlan[], movable: readonly boolean[]) {

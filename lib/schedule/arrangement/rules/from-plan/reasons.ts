@@ -1,10 +1,10 @@
+import { hasTime } from "@/lib/core/meetings/rules/timed"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
 import { type OrderPair, orderPairs } from "@/lib/schedule/conflicts/rules/order/order-pairs"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
-import { blocksPublishing } from "@/lib/kernel/severity"
-import { hasTime } from "@/lib/core/meetings/rules/timed"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { ProposedMove } from "../../schema/wishes"
 import { planAfter } from "./back"
 

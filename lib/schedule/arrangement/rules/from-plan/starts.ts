@@ -1,5 +1,5 @@
-import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { ArrangeWishes, PlanGrid } from "../../schema/wishes"
 import { span } from "./grid"
 import { overMeal } from "./meals"

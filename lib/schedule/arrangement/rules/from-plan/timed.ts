@@ -1,7 +1,7 @@
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { hasTime, type Timed } from "@/lib/core/meetings/rules/timed"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 
 export const range = (count: number): number[] => Array.from({ length: count }, (_, n) => n)
 

@@ -1,7 +1,7 @@
-import type { Interval } from "@/lib/kernel/interval"
 import { peopleOfItem } from "@/lib/core/meetings/rules/resolve"
 import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import { expectedPeople } from "../fit"
 import { MEAL, mealRole } from "../meals/windows"
 import type { Prepared } from "../prepare"

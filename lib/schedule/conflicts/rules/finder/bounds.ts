@@ -1,6 +1,6 @@
-import { DAY } from "@/lib/kernel/day-minutes"
 import { hasTime, type Timed } from "@/lib/core/meetings/rules/timed"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { DAY } from "@/lib/kernel/day-minutes"
 import type { ConflictPlan } from "../../schema"
 import { earliestAfter } from "../order/earliest-after"
 import { type OrderPair, orderPairs } from "../order/order-pairs"

@@ -1,5 +1,5 @@
-import type { Interval } from "@/lib/kernel/interval"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { Prepared } from "../prepare"
 import type { FinderAsk } from "./ask"
 import { type Bounds, boundsOf } from "./bounds"

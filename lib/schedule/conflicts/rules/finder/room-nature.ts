@@ -1,6 +1,6 @@
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { seatsOf } from "../fit"
 import type { Prepared } from "../prepare"
 import type { FinderAsk } from "./ask"

@@ -1,7 +1,7 @@
-import { DAY } from "@/lib/kernel/day-minutes"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { closedWallMinutes } from "../opening"
 import type { AgainstReason } from "./reasons"
 

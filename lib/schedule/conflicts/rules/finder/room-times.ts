@@ -1,6 +1,6 @@
+import { isSubset, type RoomHold, roomHolds } from "@/lib/core/meetings/rules/holds"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
-import { isSubset, type RoomHold, roomHolds } from "@/lib/core/meetings/rules/holds"
 import type { Prepared } from "../prepare"
 import type { FinderAsk } from "./ask"
 

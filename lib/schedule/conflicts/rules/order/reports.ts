@@ -1,6 +1,6 @@
-import { Recent } from "@/lib/kernel/recent"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary, kindRules } from "@/lib/core/meetings/schema/kinds"
+import { Recent } from "@/lib/kernel/recent"
 
 /** What the reports of every session are known by, however they are called in full. */
 const USUAL = ["政府", "常委会", "法院", "检察院", "计划", "预算"]

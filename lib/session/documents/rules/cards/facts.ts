@@ -1,6 +1,6 @@
-import { postOf } from "@/lib/seating/rules/release/difference"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import { postOf } from "@/lib/seating/rules/release/difference"
 import type { CardChoice, CardFact } from "../../schema/cards"
 import { groupToldApart, meetingOf, type Paper, peopleById, seatWords } from "../paper"
 

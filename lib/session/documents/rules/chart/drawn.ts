@@ -1,7 +1,7 @@
-import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { inView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { DocumentAsk } from "../../schema"
 import { meetingOf, type Paper } from "../paper"
 import { areasToDraw, cropTo } from "./crop"

@@ -1,5 +1,5 @@
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
 
 /** Rows left out of a chart: "" for the name when the hall has one section. */
 export type FoldedRows = { section: string; first: string; last: string; rows: number }

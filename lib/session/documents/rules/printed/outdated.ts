@@ -1,5 +1,5 @@
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { DocumentAsk } from "../../schema"
 import type { PrintedRecord, StalePrints } from "../../schema/printed"
 import type { DocumentWords, Paper } from "../paper"

@@ -1,8 +1,8 @@
 import { addDays } from "date-fns"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { db } from "@/lib/platform/db"
 import { publishedTitles } from "@/lib/schedule/bookings/queries/published-titles"
 import { HOLDING } from "@/lib/schedule/bookings/schema"
-import { db } from "@/lib/platform/db"
-import { roomTitle } from "@/lib/core/venues/rules/room-title"
 
 /** An entry in the calendar of a room. `title` is "" when confidential or not published yet. */
 type RoomLine = {

@@ -1,7 +1,7 @@
 import { z } from "zod"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { readInput } from "@/lib/platform/input"
 import { type SmallMeeting, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"

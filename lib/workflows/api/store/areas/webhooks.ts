@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { accept, refuse } from "@/lib/kernel/outcome"
-import { pick } from "@/lib/kernel/pick"
 import { webhooksFor } from "@/lib/core/webhooks/queries"
 import { registerWebhookAsk } from "@/lib/core/webhooks/schema/asks"
 import { registerWebhook, removeWebhook } from "@/lib/core/webhooks/store/addresses"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import { type Operation, operation } from "../operation"
 
 const webhookRow = z

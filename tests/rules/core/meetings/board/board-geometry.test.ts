@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest"
-import { dayWindow, freeHour, lanesOf, ofDay, type ScheduledMeeting, snap } from "@/components/schedule/board/board-geometry"
+import {
+  dayWindow,
+  freeHour,
+  lanesOf,
+  ofDay,
+  type ScheduledMeeting,
+  snap,
+} from "@/components/schedule/board/board-geometry"
 
 const at = (id: string, from: number, to: number): ScheduledMeeting => ({
   id,

@@ -3,14 +3,14 @@ import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { planImport } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
-import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { planRoomsImport } from "@/lib/core/venues/rules/import/plan"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
+import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
 import { randomOf } from "@/tests/support/random"
-import { room } from "@/tests/rules/schedule/conflicts/plans"
 
 const context = {
   zone: "Asia/Shanghai",

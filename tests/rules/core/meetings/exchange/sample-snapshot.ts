@@ -1,7 +1,7 @@
 import { eventSettings } from "@/lib/core/events/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { buildSnapshot } from "@/lib/session/itineraries/rules/snapshot"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { samplePlan } from "@/tests/rules/schedule/conflicts/sample"
 
 export const EVENT = {

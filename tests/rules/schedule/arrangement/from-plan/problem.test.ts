@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { movesOf, placesOfNow } from "@/lib/schedule/arrangement/rules/from-plan/back"
 import { freeToMove, hitBy, planWithout } from "@/lib/schedule/arrangement/rules/from-plan/candidates"
 import { problemOf } from "@/lib/schedule/arrangement/rules/from-plan/problem"
 import type { ArrangeWishes } from "@/lib/schedule/arrangement/schema/wishes"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { at, meeting, person, planOf, room, who } from "../../conflicts/plans"
 
 const wishesFor = (plan: ConflictPlan, more: Partial<ArrangeWishes> = {}): ArrangeWishes => ({

@@ -1,11 +1,11 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { formAction } from "@/lib/platform/action"
+import { clock } from "@/lib/platform/clock"
 import { previewHolidayNotice } from "@/lib/workflows/holidays/queries"
 import { noticeAsk, removeNoticeAsk } from "@/lib/workflows/holidays/schema"
 import { enterHolidayNotice, removeHolidayNotice } from "@/lib/workflows/holidays/store"
-import { formAction } from "@/lib/platform/action"
-import { clock } from "@/lib/platform/clock"
 
 export const previewHolidayNoticeAction = formAction("office.preview_holidays", noticeAsk, (actor, ask) =>
   previewHolidayNotice(actor, ask, clock.now()),

@@ -1,9 +1,9 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
 import { shiftTime } from "@/lib/day/duty/rules/slots"
-import type { CalendarChanges, ChangedDeadline, EventChanges } from "@/lib/workflows/holidays/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayLabel } from "@/lib/kernel/zoned"
+import type { CalendarChanges, ChangedDeadline, EventChanges } from "@/lib/workflows/holidays/schema"
 
 const ROW = "flex flex-wrap justify-between gap-x-4 border-line-2 border-b py-1 last:border-b-0"
 

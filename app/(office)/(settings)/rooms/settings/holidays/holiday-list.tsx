@@ -1,8 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useList } from "@/components/ui/use-list"
-import { runsOf } from "@/lib/workflows/holidays/rules/years"
-import { dayLabel } from "@/lib/kernel/zoned"
 import type { Holiday } from "@/lib/core/office/schema"
+import { dayLabel } from "@/lib/kernel/zoned"
+import { runsOf } from "@/lib/workflows/holidays/rules/years"
 
 /** Each holiday with its days off, and the weekend days that are worked for it. */
 export function HolidayList({ holidays }: { holidays: readonly Holiday[] }) {

@@ -1,12 +1,12 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
-import { holidayYears } from "@/lib/workflows/holidays/rules/years"
-import { dayOf } from "@/lib/kernel/zoned"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { holidayYears } from "@/lib/workflows/holidays/rules/years"
 import { NoticeDesk } from "./notice-desk"
 
 export async function generateMetadata() {

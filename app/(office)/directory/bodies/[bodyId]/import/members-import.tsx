@@ -10,9 +10,9 @@ import { Callout } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import type { MembersPreview } from "@/lib/core/directory/queries/import-members"
 import type { MembersImported } from "@/lib/core/directory/store/import-members"
-import { decodeOutcome } from "@/lib/kernel/encoded"
 import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/core/people/schema"
+import { decodeOutcome } from "@/lib/kernel/encoded"
 import { importMembersAction, previewMembersAction } from "../../../actions"
 
 /** Columns of an event's list that a body does not keep. */

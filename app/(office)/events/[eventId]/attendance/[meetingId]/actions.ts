@@ -1,7 +1,6 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { timedAction } from "@/lib/platform/action"
 import {
   annulElectionAsk,
   boxAsk,
@@ -25,6 +24,7 @@ import {
   typeSheet,
 } from "@/lib/day/votes/store/election"
 import { annulVote, recordVote } from "@/lib/day/votes/store/vote"
+import { timedAction } from "@/lib/platform/action"
 
 export const recordVoteAction = timedAction("vote.create", voteAsk, recordVote, refresh)
 export const annulVoteAction = timedAction("vote.annul", annulVoteAsk, annulVote, refresh)

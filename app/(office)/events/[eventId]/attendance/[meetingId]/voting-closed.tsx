@@ -1,11 +1,11 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { EmptyState } from "@/components/ui/panel"
+import { mayReadPresence } from "@/lib/core/presence/policy"
 import { rollFor } from "@/lib/day/attendance/queries/book"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
-import { mayReadPresence } from "@/lib/core/presence/policy"
 import { RegisterHead } from "../heads"
 
 type Props = { actor: UserActor; ask: MeetingInEvent; here: "votes" | "elections" | "polls" }

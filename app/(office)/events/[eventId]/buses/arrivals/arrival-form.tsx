@@ -3,11 +3,11 @@ import { TellingDialog } from "@/components/core/notices/telling"
 import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { fieldOfInstant } from "@/lib/kernel/zoned"
 import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
 import { partyName } from "@/lib/logistics/buses/rules/words"
 import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { saveArrivalAction } from "../actions"
 
 /** The id of the page's list of stations, hotels and other places. */

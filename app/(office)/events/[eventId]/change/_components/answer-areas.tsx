@@ -1,9 +1,9 @@
 import { useLocale } from "next-intl"
 import { SelectField } from "@/components/ui/field"
+import type { AnswerLine } from "@/lib/core/contracts/change"
 import { textIn } from "@/lib/kernel/worded"
 import { byTitle } from "@/lib/workflows/late-change/rules/by-title"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
-import type { AnswerLine } from "@/lib/core/contracts/change"
 import { Area } from "./area"
 
 type Props = {

@@ -1,7 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
-import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { StripView } from "./row-strip"
 

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { Scroller } from "@/components/ui/scroller"
-import type { RowStrip } from "@/lib/workflows/late-change/schema/lines"
 import type { Named } from "@/lib/core/contracts/change"
+import type { RowStrip } from "@/lib/workflows/late-change/schema/lines"
 
 const cell = "flex h-7 min-w-12 items-center justify-center rounded-sm border px-1 text-[13px] whitespace-nowrap"
 

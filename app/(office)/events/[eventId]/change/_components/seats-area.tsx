@@ -2,9 +2,9 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
-import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { ChangeAsk } from "@/lib/workflows/late-change/schema"
 import type { SeatsLine } from "@/lib/workflows/late-change/schema/lines"
 import { Area } from "./area"

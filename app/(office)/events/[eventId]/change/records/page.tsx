@@ -6,9 +6,9 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { momentLabel } from "@/lib/kernel/zoned"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
 
 type Props = { params: Promise<{ eventId: string }> }
 

@@ -6,11 +6,11 @@ import { CheckField } from "@/components/ui/field"
 import { jsonWithin } from "@/components/ui/live/fetch-within"
 import { startPolling } from "@/components/ui/live/polling"
 import { Callout } from "@/components/ui/panel"
-import type { CommandNews } from "@/lib/workflows/command-board/schema"
-import { COMMAND_PAUSE } from "@/lib/workflows/command-board/schema"
 import type { EventHead } from "@/lib/core/events/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
+import type { CommandNews } from "@/lib/workflows/command-board/schema"
+import { COMMAND_PAUSE } from "@/lib/workflows/command-board/schema"
 import { AlarmTiles, RoomsTile, WorkTiles } from "./tiles"
 
 /** Milliseconds: how long an answer is waited for, and between two rings. */

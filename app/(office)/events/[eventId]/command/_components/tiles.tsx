@@ -5,8 +5,8 @@ import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { useList } from "@/components/ui/use-list"
-import type { BoardMeeting, CommandNews } from "@/lib/workflows/command-board/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
+import type { BoardMeeting, CommandNews } from "@/lib/workflows/command-board/schema"
 
 /** `when`: the clock time of an instant in minutes, with its day unless that is today. */
 type Props = { news: CommandNews; eventId: string; when: (at: number) => string }

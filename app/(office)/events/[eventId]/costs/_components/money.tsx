@@ -2,9 +2,9 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ComponentProps } from "react"
 import { TextField } from "@/components/ui/field"
 import { PlainTable } from "@/components/ui/plain-table"
+import { yuanText } from "@/lib/kernel/money"
 import { lineWords, shownLines } from "@/lib/logistics/costs/rules/words"
 import { COST_PARTS, type CostLine } from "@/lib/logistics/costs/schema"
-import { yuanText } from "@/lib/kernel/money"
 
 /** Words an amount with its unit: "1,200.00 元". */
 export function useYuan(): (fen: number) => string {

@@ -5,11 +5,11 @@ import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { decodeOutcome } from "@/lib/kernel/encoded"
 import { messageOfData } from "@/lib/kernel/sentence"
+import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { GUEST_FIELDS, ROOM_FIELDS } from "@/lib/logistics/lodging/rules/import/fields"
 import type { Hotel } from "@/lib/logistics/lodging/schema"
 import type { LodgingImport } from "@/lib/logistics/lodging/schema/asks"
 import type { LodgingImported } from "@/lib/logistics/lodging/store/import"
-import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { importLodgingFileAction, previewLodgingFileAction } from "../actions"
 
 type Props = { eventId: string; what: LodgingImport; hotels: readonly Hotel[] }

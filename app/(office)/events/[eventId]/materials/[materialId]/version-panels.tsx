@@ -3,10 +3,10 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
-import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
 import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
 import { currentVersion, hasReached, isReadable } from "@/lib/day/materials/rules/standing"
 import { MATERIAL_LIMITS, type Material } from "@/lib/day/materials/schema"
+import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import {
   attachMaterialFileAction,

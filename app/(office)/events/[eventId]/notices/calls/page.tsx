@@ -10,13 +10,13 @@ import { namedOptions } from "@/components/ui/field-group"
 import { GetForm } from "@/components/ui/get-form"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { changeWords } from "@/lib/session/itineraries/rules/change-words"
+import { isOpen } from "@/lib/core/presence/rules/answer"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { isOpen } from "@/lib/core/presence/rules/answer"
+import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { askingNotices, callListFor } from "@/lib/session/unit-receipts/queries/calls"
 import { callResult } from "@/lib/session/unit-receipts/schema"
 import { recordCallAction } from "../actions"
@@ -27,7 +27,7 @@ export const generateMetadata = titleOfTab("calls")
 type Row = NonNullable<Awaited<ReturnType<typeof callListFor>>>["rows"][number]
 
 function CallResults({ eventId, row: { recipientId, name, standing } }: { eventId: string; row: Row }) {
-  const t = useTranslations("units.calls")
+  const t = useTranslations("unitReceipts.calls")
   const shared = (result: z.output<typeof callResult>) => ({
     label: t(`results.${result}`),
     about: name,
@@ -55,7 +55,7 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
     requireActor(),
     params,
     searchParams,
-    getTranslations("units.calls"),
+    getTranslations("unitReceipts.calls"),
     currentLocale(),
   ])
   const notices = await askingNotices(eventId)

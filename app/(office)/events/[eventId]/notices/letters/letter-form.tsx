@@ -3,10 +3,10 @@ import type { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import type { StoredLetter } from "@/lib/session/letters/queries"
 import { tellsOfChange } from "@/lib/session/letters/rules/draft"
 import { LETTER_ANNEXES, LETTER_PARTS, type letterAsk } from "@/lib/session/letters/schema"
-import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { editLetterAction } from "../actions"
 /** All fields of a letter. */
 export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.output<typeof letterAsk> }) {

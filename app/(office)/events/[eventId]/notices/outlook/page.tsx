@@ -3,14 +3,14 @@ import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { dayAndTime } from "@/lib/kernel/zoned"
 import { leaveWords } from "@/lib/core/notices/rules/leave-words"
 import { TALLY_COLUMNS, tallyByGroup } from "@/lib/core/notices/rules/tally"
+import { outlookFor } from "@/lib/day/attendance/queries/outlook"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { outlookFor } from "@/lib/day/attendance/queries/outlook"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { REPLY_NEEDS, replyText } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
@@ -24,7 +24,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
   const [actor, { eventId }, locale] = await Promise.all([requireActor(), params, currentLocale()])
   const desk = (await outlookFor(actor, eventId, clock.now())) ?? notFound()
   const members = await unitMembersOf(eventId)
-  const t = wordsFor(locale, "units")
+  const t = wordsFor(locale, "unitReceipts")
   const notices = wordsFor(locale, "notices")
   const { zone } = desk.event
   const counted = (by: "category" | "unit", nameOf: (member: UnitMember) => string) => {

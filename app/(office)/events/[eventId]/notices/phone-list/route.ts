@@ -3,12 +3,12 @@ import { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { disposition } from "@/lib/kernel/download-name"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
-import { isOpen } from "@/lib/core/presence/rules/answer"
 
 const query = z.object({ notice: z.string().max(64).nullable().catch(null) })
 

@@ -12,8 +12,8 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { mayRunEvent } from "@/lib/core/events/policy"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { TALLY_COLUMNS } from "@/lib/core/notices/rules/tally"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { requireActor } from "@/lib/platform/auth"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { answerableBy, unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
@@ -27,7 +27,7 @@ import { ToSettle } from "./to-settle"
 export const generateMetadata = titleOfTab("units")
 
 function MemberTable({ unit, members }: { unit: string; members: readonly UnitMember[] }) {
-  const t = useTranslations("units")
+  const t = useTranslations("unitReceipts")
   const notices = useTranslations("notices")
   return (
     <PlainTable
@@ -46,7 +46,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     requireActor(),
     params,
     searchParams,
-    getTranslations("units"),
+    getTranslations("unitReceipts"),
   ])
   const desk = (await answerableBy(actor, eventId)) ?? notFound()
   const agents = await unitAgentsOf(eventId)

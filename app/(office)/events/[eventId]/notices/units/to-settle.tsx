@@ -14,7 +14,7 @@ const SHOWN = 50
 /** What waits for the office: answers that differ, needs to adopt, and leave that a head has yet to agree to. */
 export async function ToSettle({ event, members }: { event: EventHead; members: readonly UnitMember[] }) {
   const [t, notices, requests] = await Promise.all([
-    getTranslations("units"),
+    getTranslations("unitReceipts"),
     getTranslations("notices"),
     awaitingHeads(event),
   ])

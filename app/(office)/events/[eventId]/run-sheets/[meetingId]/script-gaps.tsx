@@ -4,9 +4,9 @@ import { type SheetEditing, StepForm } from "@/components/day/run-sheet/sheet-fo
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import { sentenceText } from "@/lib/kernel/sentence"
 import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
 import type { ScriptGap } from "@/lib/day/run-sheet/rules/gaps"
+import { sentenceText } from "@/lib/kernel/sentence"
 
 type Props = {
   gaps: readonly ScriptGap[]

@@ -5,15 +5,14 @@ import { AwardsForm, CrewForm, StepForm, WaitingForm } from "@/components/day/ru
 import { ActionButton } from "@/components/ui/action-form"
 import { classNames } from "@/components/ui/class-names"
 import { Callout, Panel } from "@/components/ui/panel"
-import type { WaitingBuses } from "@/lib/logistics/buses/schema"
-import { listed } from "@/lib/kernel/listed"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { followsAgenda } from "@/lib/day/run-sheet/rules/edit"
 import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
 import { awardRounds, rostrumMark } from "@/lib/day/run-sheet/rules/fields"
 import { cueText, plannedTimes } from "@/lib/day/run-sheet/rules/papers"
-import type { RunContent, ShownStep } from "@/lib/day/run-sheet/schema"
+import type { RunContent, ShownStep, WaitingBuses } from "@/lib/day/run-sheet/schema"
 import { STAGE_NOTES } from "@/lib/day/run-sheet/schema/choices"
+import { listed } from "@/lib/kernel/listed"
 
 type Props = { sheet: RunContent; ground: SheetGround; editing: SheetEditing | null }
 

@@ -1,11 +1,11 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { formAction } from "@/lib/platform/action"
 import { applyArrangementAsk, undoArrangementAsk } from "@/lib/schedule/arrangement/schema/wishes"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
-import { formAction } from "@/lib/platform/action"
 
 /** Judged by the rules that refuse saving when all of it stands. Taking back restores what was, whatever it was. */
 export const applyArrangementAction = formAction(

@@ -8,10 +8,10 @@ import { Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { EXPORTED, type Exported, hasPublished } from "@/lib/session/itineraries/queries/export"
-import { EXPORT_FORMATS } from "@/lib/session/itineraries/templates/exports"
 import { requireActor } from "@/lib/platform/auth"
 import { baseUrl } from "@/lib/platform/base-url"
+import { EXPORTED, type Exported, hasPublished } from "@/lib/session/itineraries/queries/export"
+import { EXPORT_FORMATS } from "@/lib/session/itineraries/templates/exports"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("exchange"))("out.title") }

@@ -4,9 +4,9 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { encodedPreview, importAny } from "@/lib/core/meetings/store/import-any"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 

@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import type { Choosing } from "@/components/core/import-wizard/types"
 import { Callout, Panel } from "@/components/ui/panel"
-import { messageWith } from "@/lib/kernel/sentence"
 import type { ProgrammeAside as Aside } from "@/lib/core/meetings/store/import-programme"
+import { messageWith } from "@/lib/kernel/sentence"
 import { RoomLine } from "./room-line"
 
 const SHOWN = 50

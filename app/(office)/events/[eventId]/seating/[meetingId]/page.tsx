@@ -9,7 +9,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { publishedNumbers, publishedSeats } from "@/lib/session/itineraries/queries/published-seats"
+import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -21,7 +21,7 @@ import { releaseNumbers, seatsOfPlan, seatsOfRelease } from "@/lib/seating/queri
 import { sentPlan } from "@/lib/seating/rules/sent-plan"
 import { seatingSettings } from "@/lib/seating/schema"
 import { lateChange } from "@/lib/seating/schema/change"
-import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
+import { publishedNumbers, publishedSeats } from "@/lib/session/itineraries/queries/published-seats"
 import { turnSeatsAction } from "../../history/actions"
 import {
   arrangeAction,

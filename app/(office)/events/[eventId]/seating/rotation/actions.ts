@@ -3,13 +3,13 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { encodedPreview } from "@/lib/seating/queries/history-import"
 import { keepHistoryAsk } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
 import { confirmHistory } from "@/lib/seating/store/history-import"
-import { importChoices } from "@/lib/kernel/sheets/import"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/seating/queries/history-import", { encodedPreview })

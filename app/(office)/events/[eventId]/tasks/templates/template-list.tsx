@@ -2,9 +2,9 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
-import { paperAddress } from "@/components/session/documents/paper-address"
 import { FileNotes } from "@/components/core/import-wizard/file-notes"
 import { ListField } from "@/components/core/import-wizard/list-field"
+import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"

@@ -1,13 +1,13 @@
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { liveNews } from "@/lib/day/run-sheet/queries/live"
+import { pressesAsk } from "@/lib/day/run-sheet/schema"
+import { MOST_PRESSES } from "@/lib/day/run-sheet/schema/choices"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"
 import { jsonAnswer } from "@/lib/platform/json-answer"
 import { route } from "@/lib/platform/route"
 import { pressSteps } from "@/lib/workflows/proceedings/store"
-import { liveNews } from "@/lib/day/run-sheet/queries/live"
-import { pressesAsk } from "@/lib/day/run-sheet/schema"
-import { MOST_PRESSES } from "@/lib/day/run-sheet/schema/choices"
 
 type Context = { params: Promise<MeetingInEvent> }
 

@@ -4,9 +4,9 @@ import { FactList } from "@/components/ui/fact-list"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
 import { HEAD_FIELDS, LONGEST, type MinutesHead, NAME_LISTS } from "@/lib/follow-up/minutes/schema/minutes"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { minutesHeadAction } from "../actions"
 
 export function HeadDialog({ desk: { written, meeting } }: { desk: MinutesDesk }) {

@@ -3,9 +3,9 @@ import type { ReactNode } from "react"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
-import { listed } from "@/lib/kernel/listed"
 import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
 import { LONGEST } from "@/lib/follow-up/minutes/schema/minutes"
+import { listed } from "@/lib/kernel/listed"
 import { minutesOutlineAction } from "../actions"
 
 type Props = {

@@ -1,9 +1,9 @@
 import { type Node, Schema } from "prosemirror-model"
 import type { EditorState, Transaction } from "prosemirror-state"
 import { newNonce } from "@/components/ui/live/nonce"
-import { storable } from "@/lib/kernel/storable"
 import { changesBetween, editBetween } from "@/lib/follow-up/minutes/rules/merge"
 import { BLOCK_KINDS, type Block, type BlockKind } from "@/lib/follow-up/minutes/schema/text"
+import { storable } from "@/lib/kernel/storable"
 import { BLOCK_LOOKS } from "./looks"
 
 const kindNamed = (name: unknown): BlockKind => BLOCK_KINDS.find((kind) => kind === name) ?? "text"

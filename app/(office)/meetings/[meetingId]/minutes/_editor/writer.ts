@@ -1,5 +1,4 @@
 import { newNonce } from "@/components/ui/live/nonce"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { changesBetween, fitsItem, withChanges } from "@/lib/follow-up/minutes/rules/merge"
 import {
   type Block,
@@ -9,6 +8,7 @@ import {
   syncAnswer,
   type TextSave,
 } from "@/lib/follow-up/minutes/schema/text"
+import type { Refusal } from "@/lib/kernel/outcome"
 import type { KeptSaves } from "./kept-saves"
 
 /** The editor of one item, as far as saving needs it. */

@@ -4,11 +4,11 @@ import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { mayCheckVersion } from "@/lib/core/events/policy"
-import type { UserActor } from "@/lib/kernel/actor"
+import { maySendNotices } from "@/lib/core/notices/policy"
 import { mayWriteMinutes } from "@/lib/follow-up/minutes/policy"
 import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
 import { readersOf } from "@/lib/follow-up/minutes/store/issue"
-import { maySendNotices } from "@/lib/core/notices/policy"
+import type { UserActor } from "@/lib/kernel/actor"
 import { issueMinutesAction, signMinutesAction, stepMinutesAction } from "../actions"
 
 type Props = {

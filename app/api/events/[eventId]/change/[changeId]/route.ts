@@ -1,7 +1,7 @@
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
-import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
+import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 
 const headers = { "Cache-Control": "no-store" }
 

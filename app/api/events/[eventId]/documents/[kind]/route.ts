@@ -1,7 +1,7 @@
-import { documentAsk } from "@/lib/session/documents/schema"
-import { printDocument } from "@/lib/session/documents/store/print"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
+import { documentAsk } from "@/lib/session/documents/schema"
+import { printDocument } from "@/lib/session/documents/store/print"
 import { answerWith } from "../answer"
 
 const print = runAside("lib/session/documents/store/print", { printDocument })

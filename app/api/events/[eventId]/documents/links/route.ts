@@ -1,7 +1,7 @@
-import { linksAsk } from "@/lib/session/documents/schema/links"
-import { handOutLinks } from "@/lib/session/documents/store/links"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
+import { linksAsk } from "@/lib/session/documents/schema/links"
+import { handOutLinks } from "@/lib/session/documents/store/links"
 import { answerWith } from "../answer"
 
 const handOut = runAside("lib/session/documents/store/links", { handOutLinks })

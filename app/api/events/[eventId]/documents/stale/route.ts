@@ -1,6 +1,6 @@
-import { reprintStale } from "@/lib/session/documents/store/reprint"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
+import { reprintStale } from "@/lib/session/documents/store/reprint"
 import { answerWith } from "../answer"
 
 const reprint = runAside("lib/session/documents/store/reprint", { reprintStale })

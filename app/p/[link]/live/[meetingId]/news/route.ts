@@ -1,7 +1,7 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { liveNews } from "@/lib/day/run-sheet/queries/live"
 import { jsonAnswer } from "@/lib/platform/json-answer"
 import { route } from "@/lib/platform/route"
-import { liveNews } from "@/lib/day/run-sheet/queries/live"
 export const GET = route(
   {},
   async (request: Request, { params }: { params: Promise<{ link: string; meetingId: string }> }) => {

@@ -1,8 +1,8 @@
 import { clockText } from "@/lib/kernel/day-minutes"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { spansOf } from "@/lib/kernel/when/clock"
 import type { Half } from "@/lib/kernel/when/tokens"
 import type { WrittenSpan } from "@/lib/kernel/when/written"
-import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 
 /** The time that a label gives to its cells, in minutes after midnight. */
 export type Slot = { from: number; to: number | null }

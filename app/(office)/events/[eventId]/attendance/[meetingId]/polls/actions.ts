@@ -1,7 +1,7 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { timedAction } from "@/lib/platform/action"
+import { annulElectionAsk, boxAsk, issueAsk, oneElection, returnAsk } from "@/lib/day/votes/schema/election"
 import { followProjectsAsk, pollSheetAsk, savePollAsk } from "@/lib/deputies/polls/schema/asks"
 import {
   announcePoll,
@@ -12,7 +12,7 @@ import {
 } from "@/lib/deputies/polls/store/count"
 import { annulPoll, approvePoll, deletePoll, followPoll, savePoll } from "@/lib/deputies/polls/store/poll"
 import { followProjects } from "@/lib/deputies/polls/store/projects"
-import { annulElectionAsk, boxAsk, issueAsk, oneElection, returnAsk } from "@/lib/day/votes/schema/election"
+import { timedAction } from "@/lib/platform/action"
 
 export const savePollAction = timedAction("poll.save", savePollAsk, savePoll, refresh)
 export const approvePollAction = timedAction("poll.approve", oneElection, approvePoll, refresh)

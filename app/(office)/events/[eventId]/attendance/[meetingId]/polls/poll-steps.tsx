@@ -1,11 +1,11 @@
 import { useTranslations } from "next-intl"
-import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { AnnulDialog, IssueDialog, ReturnDialog } from "@/components/day/votes/round-dialogs"
-import type { UserActor } from "@/lib/kernel/actor"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import type { OneElection } from "@/lib/day/votes/schema/election"
 import type { Polling } from "@/lib/deputies/polls/queries/page"
 import { pollResult, termsToFollow } from "@/lib/deputies/polls/rules/result"
 import type { KeptPoll } from "@/lib/deputies/polls/schema/poll"
-import type { OneElection } from "@/lib/day/votes/schema/election"
+import type { UserActor } from "@/lib/kernel/actor"
 import {
   announcePollAction,
   annulPollAction,

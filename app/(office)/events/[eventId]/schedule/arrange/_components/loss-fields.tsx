@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
-import type { ArrangeForm } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { ArrangeForm } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import { RoomOptions } from "./room-options"
 
 const NAMED = 3

@@ -2,8 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { Scroller } from "@/components/ui/scroller"
-import type { BoundByMeeting } from "@/lib/schedule/conflicts/rules/move-impact"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { BoundByMeeting } from "@/lib/schedule/conflicts/rules/move-impact"
 import { ProposalRow } from "./proposal-row"
 import type { Proposal } from "./types"
 import type { MoveWords } from "./use-move-words"

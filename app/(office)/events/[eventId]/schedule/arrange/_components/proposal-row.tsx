@@ -2,9 +2,9 @@
 
 import { useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { ProposedMove } from "@/lib/schedule/arrangement/schema/wishes"
 import { type Dependents, NOTHING } from "@/lib/schedule/conflicts/rules/move-impact"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { MoveWords } from "./use-move-words"
 
 type Place = { from: number | null; to: number | null; roomId: string | null }

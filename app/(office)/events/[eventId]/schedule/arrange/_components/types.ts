@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import type { Outcome } from "@/lib/kernel/outcome"
 import type { Asked } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import type { Loss } from "@/lib/schedule/arrangement/rules/from-plan/candidates"
 import type { ProposalEffect } from "@/lib/schedule/arrangement/rules/from-plan/effect"
@@ -11,7 +12,6 @@ import type {
   undoArrangementAsk,
 } from "@/lib/schedule/arrangement/schema/wishes"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import type { Outcome } from "@/lib/kernel/outcome"
 
 type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>
 

@@ -3,13 +3,13 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
 import { usePlanWords } from "@/components/schedule/board/use-plan-words"
-import type { MoveReason } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
-import { whySentence } from "@/lib/schedule/arrangement/rules/why-words"
-import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { sentenceText } from "@/lib/kernel/sentence"
 import { dayLabel, dayOf, spanLabel } from "@/lib/kernel/zoned"
+import type { MoveReason } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
+import { whySentence } from "@/lib/schedule/arrangement/rules/why-words"
+import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 
 type Spot = { from: number | null; to: number | null; roomId: string | null }
 

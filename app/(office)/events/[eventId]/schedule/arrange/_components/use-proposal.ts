@@ -1,12 +1,12 @@
 "use client"
 
 import { useDeferredValue, useMemo } from "react"
+import { blocksPublishing } from "@/lib/kernel/severity"
 import { movesOf } from "@/lib/schedule/arrangement/rules/from-plan/back"
 import { findingsAbout as aboutOf, proposalEffect } from "@/lib/schedule/arrangement/rules/from-plan/effect"
 import { moveReasons, withoutNeedless } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
 import { keepTogether } from "@/lib/schedule/arrangement/rules/from-plan/settle"
 import type { ProposedMove } from "@/lib/schedule/arrangement/schema/wishes"
-import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Proposal, Run } from "./types"
 
 /**

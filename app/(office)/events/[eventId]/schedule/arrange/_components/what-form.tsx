@@ -4,7 +4,12 @@ import { useTranslations } from "next-intl"
 import { type ReactNode, useId } from "react"
 import { CheckField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
-import { ARRANGE_WHAT, type ArrangeForm, type ArrangeWhat, usualFor } from "@/lib/schedule/arrangement/rules/from-plan/asked"
+import {
+  ARRANGE_WHAT,
+  type ArrangeForm,
+  type ArrangeWhat,
+  usualFor,
+} from "@/lib/schedule/arrangement/rules/from-plan/asked"
 
 /** 安排什么: conflicts, a lost room, everything, or selected meetings, with the fields of that choice below. */
 export function WhatForm({

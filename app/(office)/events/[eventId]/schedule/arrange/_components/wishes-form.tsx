@@ -4,10 +4,10 @@ import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import type { ArrangeForm } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import { KEEPING } from "@/lib/schedule/arrangement/schema/wishes"
-import { clockText, DAY } from "@/lib/kernel/day-minutes"
-import type { RoomDto } from "@/lib/core/venues/schema"
 import { byVenue } from "./room-options"
 
 const BREAKS = [0, 5, 10, 15, 20, 30]

@@ -1,6 +1,13 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
+import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
+import { disposition } from "@/lib/kernel/download-name"
+import type { Locale } from "@/lib/kernel/locale"
+import { aside } from "@/lib/platform/aside"
+import { currentActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { route } from "@/lib/platform/route"
 import { EXPORTED, exportedPlan } from "@/lib/session/itineraries/queries/export"
 import { outgoingOf } from "@/lib/session/itineraries/rules/outgoing"
 import {
@@ -10,13 +17,6 @@ import {
   exportText,
   scheduleSheet,
 } from "@/lib/session/itineraries/templates/exports"
-import { disposition } from "@/lib/kernel/download-name"
-import type { Locale } from "@/lib/kernel/locale"
-import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
-import { aside } from "@/lib/platform/aside"
-import { currentActor } from "@/lib/platform/auth"
-import { clock } from "@/lib/platform/clock"
-import { route } from "@/lib/platform/route"
 
 const TYPES: Readonly<Record<ExportFormat, string>> = {
   xml: "application/xml; charset=utf-8",

@@ -3,7 +3,6 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { approveRelease } from "@/lib/workflows/publishing/store/release"
 import {
   checkReleaseAsk,
   decideReleaseAsk,
@@ -12,6 +11,7 @@ import {
   submitReleaseAsk,
 } from "@/lib/seating/schema/release"
 import { checkRelease, returnRelease, submitRelease, withdrawRelease } from "@/lib/seating/store/release"
+import { approveRelease } from "@/lib/workflows/publishing/store/release"
 
 const again = () => refresh()
 

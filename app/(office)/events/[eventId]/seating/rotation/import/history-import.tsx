@@ -4,9 +4,9 @@ import { useTranslations } from "next-intl"
 import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { decodeOutcome } from "@/lib/kernel/encoded"
+import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { HISTORY_FIELDS, HISTORY_NEEDED } from "@/lib/seating/rules/rotation/import/fields"
 import type { HistoryImported } from "@/lib/seating/store/history-import"
-import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import type { confirmHistoryAction, previewHistoryAction } from "../actions"
 
 type Props = {

@@ -1,11 +1,11 @@
-import { documentAsk } from "@/lib/session/documents/schema"
-import { pictureOfDocument } from "@/lib/session/documents/store/picture"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
 import { runAside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
+import { documentAsk } from "@/lib/session/documents/schema"
+import { pictureOfDocument } from "@/lib/session/documents/store/picture"
 import { fileAnswer, refusalAnswer } from "../../answer"
 
 const draw = runAside("lib/session/documents/store/picture", { pictureOfDocument })

@@ -1,6 +1,6 @@
-import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
+import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { answerWith } from "../../answer"
 
 const print = runAside("lib/workflows/late-change/store/papers", { printChange })

@@ -1,7 +1,7 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { route } from "@/lib/platform/route"
 import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
 import { hallDrawing } from "@/lib/session/itineraries/rules/mini-map"
-import { route } from "@/lib/platform/route"
 
 type Params = { link: string; versionId: string; hallId: string; floor: string }
 

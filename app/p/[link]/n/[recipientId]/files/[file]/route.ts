@@ -1,9 +1,9 @@
 import { fileAnswer, refusalAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
-import { handOutOwnLetter } from "@/lib/session/letters/store/files"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
+import { handOutOwnLetter } from "@/lib/session/letters/store/files"
 
 /** The official paper of one of a delegate's own notices, or one of its annexes. */
 export const GET = route(

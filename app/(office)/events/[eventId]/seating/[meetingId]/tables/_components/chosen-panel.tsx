@@ -5,9 +5,9 @@ import { useSeatingWords } from "@/components/seating/seat-editor/use-words"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
+import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatingPerson, SeatingSeat } from "@/lib/seating/schema"
 import type { Diet } from "@/lib/seating/schema/table"
-import type { Seat } from "@/lib/core/venues/schema"
 import { useTableWords } from "./use-words"
 
 /**

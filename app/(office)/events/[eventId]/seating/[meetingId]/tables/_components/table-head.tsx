@@ -1,10 +1,10 @@
 "use client"
 
+import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
-import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { matchesKey } from "@/lib/core/names/rules/search"
 import type { TableScene } from "./use-table-scene"
 import { useTableWords } from "./use-words"

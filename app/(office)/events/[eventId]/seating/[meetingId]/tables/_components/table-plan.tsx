@@ -2,8 +2,8 @@
 
 import { useState } from "react"
 import { useAddressChoice } from "@/components/ui/use-address-choice"
-import type { SentPlan } from "@/lib/seating/rules/sent-plan"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
+import type { SentPlan } from "@/lib/seating/rules/sent-plan"
 import { chairLooks } from "./chair-looks"
 import { TableDialogs } from "./table-dialogs"
 import { TableHead } from "./table-head"

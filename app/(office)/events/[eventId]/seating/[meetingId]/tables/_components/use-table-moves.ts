@@ -2,8 +2,8 @@
 
 import { useLive } from "@/components/seating/seat-editor/use-live"
 import { useSteps } from "@/components/seating/seat-editor/use-steps"
-import type { SeatingPlanDto, SeatMove } from "@/lib/seating/schema"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
+import type { SeatingPlanDto, SeatMove } from "@/lib/seating/schema"
 import type { TableActions } from "./types"
 
 /**

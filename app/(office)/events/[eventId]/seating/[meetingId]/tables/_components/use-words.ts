@@ -1,11 +1,11 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import type { HallTable, Seat } from "@/lib/core/venues/schema"
 import { messageWith, plainValues } from "@/lib/kernel/sentence"
 import { wordValues } from "@/lib/seating/rules/word-values"
 import type { TableFinding, TableWish } from "@/lib/seating/schema/table"
 import type { TableVerdict } from "@/lib/seating/schema/table-search"
-import type { HallTable, Seat } from "@/lib/core/venues/schema"
 
 const OWN = ["main", "halal", "halalOnly", "vegetarian", "dietTables", "hostEach", "least", "stay"] as const
 const isOwn = (id: string): id is (typeof OWN)[number] => OWN.some((ownId) => ownId === id)
